@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
+import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +16,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What a node logs during a rolling restart of five, and when it finds no contact: all that matters, on one screen. */
 @Tag("long")
@@ -34,20 +30,8 @@ class LifecycleLogTests extends LocalNodesTest {
     private static final UnaryOperator<BarrelP2pConfig.Builder> SECRET = builder -> builder.auth(
             AuthConfig.builder().cookie(Cookie.of("of these tests")).build());
 
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final Logger ours = (Logger) LoggerFactory.getLogger("io.barrel.p2p");
-
-    @BeforeEach
-    void listen() {
-        logged.list = new CopyOnWriteArrayList<>();
-        logged.start();
-        ours.addAppender(logged);
-    }
-
-    @AfterEach
-    void stopListening() {
-        ours.detachAppender(logged);
-    }
+    @AutoClose
+    private final LogCapture logged = new LogCapture("io.barrel.p2p");
 
     @Test
     void eachFitsAScreen() throws IOException {
@@ -88,7 +72,7 @@ class LifecycleLogTests extends LocalNodesTest {
 
     /** Those of a node's threads, and those that name it. */
     private List<String> lines(LocalNode node, int port) {
-        return logged.list.stream()
+        return logged.events().stream()
                 .filter(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
                 .filter(event -> event.getThreadName().startsWith("barrel-p2p-" + port)
                         || (event.getKeyValuePairs() != null

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.barrel.p2p.internal.io.discovery.LogCapture;
+import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.schedule.JobOperationException;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobStatus;
@@ -11,6 +10,7 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ScheduledJob;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -3,9 +3,6 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.gossip.GossipException;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.messaging.MessagingException;
@@ -13,46 +10,28 @@ import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.service.NoSuchServiceException;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 class NotRunningTests extends LocalNodesTest {
 
     private static final NodeId OTHER = NodeId.of("other@test");
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(BarrelP2p.class);
-
-    @BeforeEach
-    void listen() {
-        logged.list = new CopyOnWriteArrayList<>();
-        logged.start();
-        logger.addAppender(logged);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(logged);
-    }
-
-    private List<String> lines() {
-        return logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
-    }
+    @AutoClose
+    private final LogCapture logged = new LogCapture(BarrelP2p.class);
 
     private static ByteBuffer nothing() {
         return ByteBuffer.allocate(0);
@@ -158,7 +137,7 @@ class NotRunningTests extends LocalNodesTest {
             node.messaging().request(OTHER, "looked-at", nothing(), TIMEOUT);
         }
 
-        assertThat(lines())
+        assertThat(logged.messages())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("Cannot publish to news: this node has not started yet"),
                         line -> assertThat(line).startsWith("Cannot publish to prices\\n: "),
@@ -173,7 +152,7 @@ class NotRunningTests extends LocalNodesTest {
             node.gossip().publish("topic-" + i, nothing());
         }
 
-        assertThat(lines()).hasSize(NotRunning.MAX_LOGGED_LINES);
+        assertThat(logged.messages()).hasSize(NotRunning.MAX_LOGGED_LINES);
     }
 
     @Test
@@ -185,7 +164,7 @@ class NotRunningTests extends LocalNodesTest {
         assertThat(node.p2p.services().lookup("shop")).isEmpty();
         assertThat(node.p2p.services().whereis("shop")).isEmpty();
 
-        assertThat(lines())
+        assertThat(logged.messages())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("Cannot list the members: this node has not started"),
                         line -> assertThat(line).startsWith("Cannot look up services: this node has not"));
@@ -198,7 +177,7 @@ class NotRunningTests extends LocalNodesTest {
 
         assertThat(node.p2p.roster().members()).isEmpty();
         assertThat(node.p2p.services().services()).isEmpty();
-        assertThat(lines()).isEmpty();
+        assertThat(logged.messages()).isEmpty();
     }
 
     @Test
@@ -216,6 +195,6 @@ class NotRunningTests extends LocalNodesTest {
                     .withMessageContaining("joining the cluster")
                     .withMessageContaining("ServiceRegistered");
         }
-        assertThat(lines()).singleElement().asString().startsWith("Cannot call shop: this node is joining");
+        assertThat(logged.messages()).singleElement().asString().startsWith("Cannot call shop: this node is joining");
     }
 }

@@ -4,19 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.barrel.testsupport.LogCapture;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ten nodes started at the same instant through one contact. The original crashed its membership process here and left half
@@ -27,20 +23,8 @@ class SimultaneousStartTests extends LocalNodesTest {
 
     private static final int NODES = 10;
 
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final Logger ours = (Logger) LoggerFactory.getLogger("io.barrel.p2p");
-
-    @BeforeEach
-    void listen() {
-        logged.list = new CopyOnWriteArrayList<>();
-        logged.start();
-        ours.addAppender(logged);
-    }
-
-    @AfterEach
-    void stopListening() {
-        ours.detachAppender(logged);
-    }
+    @AutoClose
+    private final LogCapture logged = new LogCapture("io.barrel.p2p");
 
     @RepeatedTest(20)
     void tenNodesFormOneSymmetricOverlay() throws InterruptedException {
@@ -67,7 +51,7 @@ class SimultaneousStartTests extends LocalNodesTest {
         }
 
         await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> ViewAssertions.assertSound(nodes));
-        assertThat(logged.list)
+        assertThat(logged.events())
                 .filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .allMatch(message -> message.startsWith("Problem public_cookie"));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.map.MapFormat;
@@ -12,6 +11,7 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,10 +3,6 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapFullException;
 import io.barrel.p2p.map.MapOptions;
@@ -17,6 +13,7 @@ import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
+import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Full nodes under virtual time: what they acknowledge has its effect, on whichever node and at whatever moment. */
 class AcknowledgedChangesTests {
@@ -306,19 +302,10 @@ class AcknowledgedChangesTests {
     }
 
     private static List<String> warningsOf(Runnable action) {
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
-        Logger engine = (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine");
-        engine.addAppender(logged);
-        try {
+        try (LogCapture log = new LogCapture("io.barrel.p2p.engine")) {
             action.run();
-        } finally {
-            engine.detachAppender(logged);
+            return log.warnings();
         }
-        return logged.list.stream()
-                .filter(line -> line.getLevel().equals(Level.WARN))
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     @Test

@@ -4,13 +4,11 @@ import static io.barrel.p2p.test.DatabaseCluster.content;
 import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** What was acknowledged holds, and nothing fires early, whatever a clock does. On whole nodes under virtual time. */
 class ClockStepTests {
@@ -330,20 +327,12 @@ class ClockStepTests {
             nodes.advance(Duration.ofMillis(600));
         }
         change(node);
-        Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine.SyncLog");
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
 
-        try {
+        try (LogCapture log = new LogCapture("io.barrel.p2p.engine.SyncLog")) {
             restart(node, Duration.ZERO);
-        } finally {
-            logger.detachAppender(log);
-        }
 
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.contains("{cleared=2, mail=2, settings=2}"));
+            assertThat(log.messages()).anyMatch(line -> line.contains("{cleared=2, mail=2, settings=2}"));
+        }
         allHaveTheChanges();
     }
 }

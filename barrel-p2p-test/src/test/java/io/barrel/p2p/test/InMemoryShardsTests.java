@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.shard.PartitionOwnerChanged;
 import io.barrel.p2p.shard.ShardGroup;
@@ -14,6 +11,7 @@ import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.shard.ShardStatus;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Listeners to shards that are slow or throw, under virtual time. The calls of one node run one at a time there. */
 @Tag("long")
@@ -40,8 +38,10 @@ class InMemoryShardsTests {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final InMemoryCluster cluster = TestCluster.builder(2).seed(1).inMemory();
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.shard");
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+
+    @AutoClose
+    private final LogCapture logged = new LogCapture("io.barrel.p2p.shard");
+
     private final ShardOptions.Builder options = ShardOptions.builder().partitions(PARTITIONS);
     private final Worker first = new Worker(0);
     private final Worker second = new Worker(1);
@@ -108,23 +108,13 @@ class InMemoryShardsTests {
     }
 
     @BeforeEach
-    void listen() {
-        logged.start();
-        logger.addAppender(logged);
+    void connect() {
         cluster.awaitConnected();
     }
 
     @AfterEach
     void close() {
-        logger.detachAppender(logged);
         cluster.close();
-    }
-
-    private List<String> logged(Level level) {
-        return logged.list.stream()
-                .filter(event -> event.getLevel() == level)
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     private double gauge(String state) {
@@ -195,7 +185,7 @@ class InMemoryShardsTests {
         assertDivided();
         assertThat(overlaps).isEmpty();
         assertThat(first.lost).isEmpty();
-        assertThat(logged(Level.WARN)).isEmpty();
+        assertThat(logged.messages(Level.WARN)).isEmpty();
     }
 
     @Test
@@ -235,7 +225,7 @@ class InMemoryShardsTests {
         cluster.advance(Duration.ofMinutes(1));
 
         assertDivided();
-        assertThat(logged(Level.WARN))
+        assertThat(logged.messages(Level.WARN))
                 .singleElement()
                 .asString()
                 .contains("partition " + late.get(0) + " of the group orders", "10000 ms");
@@ -255,7 +245,7 @@ class InMemoryShardsTests {
         assertDivided();
         assertThat(overlaps).containsExactlyInAnyOrderElementsOf(second.has);
         assertThat(first.lost).isEmpty();
-        assertThat(logged(Level.WARN)).isEmpty();
+        assertThat(logged.messages(Level.WARN)).isEmpty();
     }
 
     @Test
@@ -270,7 +260,10 @@ class InMemoryShardsTests {
 
         assertDivided();
         assertThat(overlaps).isEmpty();
-        assertThat(logged(Level.ERROR)).singleElement().asString().contains("in releasing, in the group orders");
+        assertThat(logged.messages(Level.ERROR))
+                .singleElement()
+                .asString()
+                .contains("in releasing, in the group orders");
     }
 
     @Test
@@ -295,7 +288,7 @@ class InMemoryShardsTests {
         assertThat(gauge("active")).isEqualTo(PARTITIONS - 1);
         assertThat(attempts).hasSize(6).isSorted().doesNotHaveDuplicates();
         assertThat(first.lost).hasSameSizeAs(attempts).containsOnly(7);
-        assertThat(logged(Level.ERROR)).singleElement().asString().contains("partition 7", "group orders");
+        assertThat(logged.messages(Level.ERROR)).singleElement().asString().contains("partition 7", "group orders");
 
         first.onAcquired = partition -> {};
         cluster.advance(Duration.ofSeconds(35));
@@ -372,7 +365,7 @@ class InMemoryShardsTests {
         assertThat(retired).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
         assertThat(first.lost).hasSize(before - 5);
         assertThat(overlaps).isEmpty();
-        assertThat(logged(Level.WARN))
+        assertThat(logged.messages(Level.WARN))
                 .singleElement()
                 .asString()
                 .contains((before - 5) + " partitions of the group orders");

@@ -3,9 +3,6 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.FileDiscovery;
@@ -25,22 +22,21 @@ import io.barrel.p2p.test.internal.memory.MemoryHost;
 import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.LogCapture;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Full nodes that join a cluster, or cannot; under virtual time. */
 @Tag("long")
@@ -57,22 +53,12 @@ class JoiningTests {
     private final List<BarrelP2p> nodes = new ArrayList<>();
     private final List<P2pEvent> events = new ArrayList<>();
 
-    private final List<Logger> loggers = List.of(
-            (Logger) LoggerFactory.getLogger("io.barrel.p2p.contacts"),
-            (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine"),
-            (Logger) LoggerFactory.getLogger("io.barrel.p2p.Problems"));
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        log.list = new CopyOnWriteArrayList<>();
-        log.start();
-        loggers.forEach(logger -> logger.addAppender(log));
-    }
+    @AutoClose
+    private final LogCapture log =
+            new LogCapture("io.barrel.p2p.contacts", "io.barrel.p2p.engine", "io.barrel.p2p.Problems");
 
     @AfterEach
     void stop() {
-        loggers.forEach(logger -> logger.detachAppender(log));
         nodes.forEach(BarrelP2p::stop);
     }
 
@@ -120,11 +106,11 @@ class JoiningTests {
         MemoryHost hub = host(1);
         BarrelP2p a = start(node(A, host(2)).contactNodes(List.of(contact(hub), "b@10.0.0.3:9100")), host(2));
         advance(9);
-        assertThat(lines(Level.WARN)).isEmpty();
+        assertThat(log.messages(Level.WARN)).isEmpty();
 
         advance(4);
 
-        assertThat(lines(Level.WARN))
+        assertThat(log.messages(Level.WARN))
                 .singleElement()
                 .asString()
                 .contains("not_joined", "10.0.0.1:9100: nothing answered", "UDP", "port 9100");
@@ -135,11 +121,11 @@ class JoiningTests {
                 .containsOnlyKeys("10.0.0.1:9100", "b@10.0.0.3 at 10.0.0.3:9100")
                 .containsValue("nothing answered within 3000 ms");
         advance(3_600);
-        assertThat(lines(Level.WARN)).hasSize(1);
+        assertThat(log.messages(Level.WARN)).hasSize(1);
 
         start(node(C, hub), hub);
         advance(15);
-        assertThat(lines(Level.INFO)).contains("Joined cluster 'default' through c@test: 2 members now");
+        assertThat(log.messages(Level.INFO)).contains("Joined cluster 'default' through c@test: 2 members now");
         assertThat(a.node().orElseThrow().attempts()).isEqualTo(JoinAttempts.NONE);
     }
 
@@ -155,7 +141,7 @@ class JoiningTests {
 
         advance(13);
 
-        assertThat(lines(Level.WARN))
+        assertThat(log.messages(Level.WARN))
                 .filteredOn(line -> line.contains("not_joined"))
                 .singleElement()
                 .asString()
@@ -171,8 +157,8 @@ class JoiningTests {
 
         advance(3_600);
 
-        assertThat(lines(Level.WARN)).isEmpty();
-        assertThat(lines(Level.INFO))
+        assertThat(log.messages(Level.WARN)).isEmpty();
+        assertThat(log.messages(Level.INFO))
                 .filteredOn(line -> line.contains("barrel.p2p.contact-nodes"))
                 .hasSize(1);
     }
@@ -186,7 +172,7 @@ class JoiningTests {
         old.stop();
         advance(3_600);
 
-        assertThat(lines(Level.WARN)).isEmpty();
+        assertThat(log.messages(Level.WARN)).isEmpty();
     }
 
     @Test
@@ -231,7 +217,7 @@ class JoiningTests {
         start(node(C, host(3)).contactNodes(List.of(contact(host(3)))), host(3));
         advance(600);
 
-        assertThat(lines(Level.WARN)).isEmpty();
+        assertThat(log.messages(Level.WARN)).isEmpty();
     }
 
     @ParameterizedTest
@@ -306,8 +292,8 @@ class JoiningTests {
         nodes.subList(0, 4).forEach(BarrelP2p::stop);
         advance(600);
 
-        assertThat(lines(Level.WARN)).isEmpty();
-        assertThat(lines(Level.ERROR)).isEmpty();
+        assertThat(log.messages(Level.WARN)).isEmpty();
+        assertThat(log.messages(Level.ERROR)).isEmpty();
     }
 
     @Test
@@ -316,7 +302,7 @@ class JoiningTests {
         start(node(A, host(2)).dataDir(directory.resolve("twin")).contactNodes(List.of(contact(host(1)))), host(2));
         advance(1_000);
 
-        assertThat(lines(Level.WARN))
+        assertThat(log.messages(Level.WARN))
                 .as("one on each node")
                 .hasSize(2)
                 .allMatch(line -> line.contains("barrel.p2p.node-name"));
@@ -369,13 +355,6 @@ class JoiningTests {
         a.start();
         a.leaders().campaign("rollup");
         return a;
-    }
-
-    private List<String> lines(Level level) {
-        return log.list.stream()
-                .filter(event -> event.getLevel() == level)
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     private MemoryHost host(int number) {

@@ -3,38 +3,22 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What one node logs about the events in its cluster. */
 class LogOfAClusterTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final Logger overlay = (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");
-
-    @BeforeEach
-    void listen() {
-        logged.list = new CopyOnWriteArrayList<>();
-        logged.start();
-        overlay.addAppender(logged);
-    }
-
-    @AfterEach
-    void stopListening() {
-        overlay.detachAppender(logged);
-    }
+    @AutoClose
+    private final LogCapture logged = new LogCapture("io.barrel.p2p.engine.Overlay");
 
     @Test
     void partitionHealAndCrashAreLogged() {
@@ -63,7 +47,7 @@ class LogOfAClusterTests {
     /** What happened, without names. Of sentences about the same, such as members that fail one after the other, the last. */
     private List<String> logLines(TestNode node) {
         Deque<String> story = new ArrayDeque<>();
-        for (ILoggingEvent event : logged.list) {
+        for (ILoggingEvent event : logged.events()) {
             if (event.getLevel() == Level.INFO && isOf(event, node)) {
                 String line = event.getFormattedMessage().replaceFirst(".*(Joined|failed|came back).*: ", "$1: ");
                 if (!story.isEmpty() && verb(story.getLast()).equals(verb(line))) {

@@ -3,14 +3,13 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.store.SyncStatus;
+import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,13 +17,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Full nodes with small heaps under virtual time: what becomes of tombstones and expired values when room is short. */
 @Tag("long")
@@ -38,8 +37,9 @@ class TombstoneRoomTests {
 
     private final DatabaseCluster cluster = new DatabaseCluster(1, Duration.ofDays(10));
     private final InMemoryCluster nodes = cluster.nodes;
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.Problems");
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @AutoClose
+    private final LogCapture log = new LogCapture("io.barrel.p2p.Problems");
 
     private enum Kind {
         MAP,
@@ -49,13 +49,10 @@ class TombstoneRoomTests {
     @BeforeEach
     void open() {
         cluster.killAll();
-        log.start();
-        logger.addAppender(log);
     }
 
     @AfterEach
     void close() {
-        logger.detachAppender(log);
         cluster.close();
     }
 
@@ -315,7 +312,7 @@ class TombstoneRoomTests {
     }
 
     private List<String> warnings() {
-        return log.list.stream()
+        return log.events().stream()
                 .filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN))
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(line -> line.contains("tombstones"))

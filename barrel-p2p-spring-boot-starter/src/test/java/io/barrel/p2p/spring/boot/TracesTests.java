@@ -3,9 +3,6 @@ package io.barrel.p2p.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
@@ -13,6 +10,7 @@ import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
 import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.spring.boot.service.P2pService;
+import io.barrel.testsupport.LogCapture;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;
@@ -35,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.annotation.Bean;
@@ -180,12 +177,7 @@ class TracesTests {
     @MethodSource("lateFailures")
     void failureAfterTheMethodReturnedIsLoggedInTheTraceToo(
             String logger, Function<TracesTests, CompletionStage<?>> call) {
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.list = new CopyOnWriteArrayList<>();
-        log.start();
-        Logger logging = (Logger) LoggerFactory.getLogger(logger);
-        logging.addAppender(log);
-        try {
+        try (LogCapture log = new LogCapture(logger)) {
             CompletableFuture<String> held = new CompletableFuture<>();
             CompletableFuture<Boolean> failed = new CompletableFuture<>();
             there.context.getBean(Taking.class).held = held;
@@ -198,14 +190,13 @@ class TracesTests {
             held.completeExceptionally(new IllegalStateException("as it should"));
 
             assertThat(failed).succeedsWithin(PATIENCE).isEqualTo(true);
-            assertThat(log.list).singleElement().satisfies(line -> {
+            assertThat(log.events()).singleElement().satisfies(line -> {
                 assertThat(line.getFormattedMessage()).contains("failed for a message");
                 assertThat(line.getMDCPropertyMap()).isEqualTo(Map.of(Traces.KEY, trace));
             });
             assertThat(MDC.getCopyOfContextMap()).isEqualTo(Map.of("mine", "kept"));
         } finally {
             MDC.remove("mine");
-            logging.detachAppender(log);
         }
     }
 

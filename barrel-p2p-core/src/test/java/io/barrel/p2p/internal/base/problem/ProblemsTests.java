@@ -9,8 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.barrel.testsupport.LogCapture;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -34,27 +34,27 @@ class ProblemsTests {
     private static final String ENDED = "INFO Problem job_failing:a has ended";
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.Problems");
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @AutoClose
+    private final LogCapture log = new LogCapture(logger.getName());
+
     private final List<Problem> found = new ArrayList<>();
     private long now;
     private Problems problems = new Problems(() -> now);
 
     @BeforeEach
     void start() {
-        log.start();
-        logger.addAppender(log);
         logger.setLevel(Level.INFO);
         problems.setRunning(true);
     }
 
     @AfterEach
     void stop() {
-        logger.detachAppender(log);
         logger.setLevel(null);
     }
 
     private List<String> lines() {
-        return log.list.stream()
+        return log.events().stream()
                 .map(line -> line.getLevel() + " " + line.getFormattedMessage())
                 .toList();
     }
@@ -81,8 +81,8 @@ class ProblemsTests {
         problems.clear(JOB_FAILING, "a");
 
         assertThat(lines()).containsExactly(BEGUN, BEGUN.replace("WARN", "ERROR"), ENDED);
-        assertThat(log.list.get(0).getThrowableProxy().getMessage()).isEqualTo("why");
-        assertThat(log.list)
+        assertThat(log.events().get(0).getThrowableProxy().getMessage()).isEqualTo("why");
+        assertThat(log.events())
                 .allSatisfy(line -> assertThat(line.getKeyValuePairs())
                         .extracting(pair -> pair.key + "=" + pair.value)
                         .containsExactly("code=job_failing", "node=n@h", "subject=a"));
@@ -185,7 +185,7 @@ class ProblemsTests {
     void acknowledgementHidesNoOtherSubject() {
         problems = new Problems(() -> now, List.of(" job_failing:shop:b", "JOB-UNATTENDED", "of_a_later_release"));
         assertThat(lines()).singleElement().asString().contains("WARN", "of_a_later_release");
-        log.list.clear();
+        log.events().clear();
 
         Stream.of(JOB_FAILING.error("shop:b", "", ""), JOB_UNATTENDED.warning("c", "", ""), WARNING)
                 .forEach(problems::raise);

@@ -12,6 +12,7 @@ import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;

@@ -3,9 +3,6 @@ package io.barrel.p2p.internal.runtime.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.event.KeyRotated;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -21,6 +18,7 @@ import io.barrel.p2p.security.TlsConfig;
 import io.barrel.p2p.transport.TransportStatistics;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.LogCapture;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -35,17 +33,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class CertificateManagerTests {
 
     private static final NodeId NODE = NodeId.of("orders@host");
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.barrel.p2p.access.CertificateUpkeep");
 
     @TempDir
     Path data;
@@ -54,22 +49,14 @@ class CertificateManagerTests {
     private final Clock clock = new LoopClock();
     private final FakeTransport transport = new FakeTransport();
     private final List<KeyRotated> events = new ArrayList<>();
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @AutoClose
+    private final LogCapture log = new LogCapture("io.barrel.p2p.access.CertificateUpkeep");
+
     private int renewals;
     private int rotations;
     private @Nullable RuntimeException failure;
     private Duration skipped = Duration.ZERO;
-
-    @BeforeEach
-    void listen() {
-        log.start();
-        LOGGER.addAppender(log);
-    }
-
-    @AfterEach
-    void stopListening() {
-        LOGGER.detachAppender(log);
-    }
 
     private NodeKeys keys(@Nullable CertificateSource source) {
         return NodeKeys.open(
@@ -100,13 +87,6 @@ class CertificateManagerTests {
     /** A certificate that ends after that time. */
     private NodeCertificate ending(Duration after) {
         return NodeCertificate.generate(NODE, clock.instant(), after, new SecureRandom());
-    }
-
-    private List<String> logged(Level level) {
-        return log.list.stream()
-                .filter(event -> event.getLevel() == level)
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     @Test
@@ -157,7 +137,7 @@ class CertificateManagerTests {
 
         loop.advance(Duration.ofDays(2).toMillis());
         assertThat(rotations).isEqualTo(1);
-        assertThat(log.list).isEmpty();
+        assertThat(log.events()).isEmpty();
     }
 
     @Test
@@ -169,7 +149,7 @@ class CertificateManagerTests {
         skip(NodeCertificate.DEFAULT_VALIDITY.minusDays(6));
         loop.advance(2 * CertificateManager.CHECK_PERIOD);
         assertThat(rotations).isEqualTo(2);
-        assertThat(logged(Level.ERROR))
+        assertThat(log.messages(Level.ERROR))
                 .hasSize(2)
                 .allMatch(line -> line.contains("could not be rotated; retrying in 10 min"));
         failure = null;
@@ -219,7 +199,7 @@ class CertificateManagerTests {
         assertThat(keys.certificate()).isSameAs(before);
         assertThat(renewals).isZero();
         assertThat(events).isEmpty();
-        assertThat(logged(Level.ERROR)).hasSize(1);
+        assertThat(log.messages(Level.ERROR)).hasSize(1);
         assertThat(manager.problems()).singleElement().asString().contains("refuses the new certificate");
 
         source.offer(before);

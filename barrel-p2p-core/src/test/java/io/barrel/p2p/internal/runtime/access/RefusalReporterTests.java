@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.framing.Frame;
 import io.barrel.p2p.internal.base.problem.Problems;
-import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.internal.node.NodeFrames;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
@@ -12,6 +11,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Declined;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.runtime.metrics.NodeStatistics;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

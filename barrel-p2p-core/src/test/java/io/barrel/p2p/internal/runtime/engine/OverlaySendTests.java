@@ -2,12 +2,12 @@ package io.barrel.p2p.internal.runtime.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.FakeLink;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import org.junit.jupiter.api.Test;
 
 class OverlaySendTests {
