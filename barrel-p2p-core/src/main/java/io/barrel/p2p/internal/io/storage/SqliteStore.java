@@ -53,7 +53,7 @@ public final class SqliteStore implements EntryStore {
     private final SetAsideFiles setAside;
     private @Nullable SqliteDatabase database;
 
-    /** Identifies the file that has the entries; null if there is none, or the platform has no such key. */
+    /** Identifies the file that has the entries; null if there is none. */
     private @Nullable Object identity;
 
     private long entries;
@@ -361,10 +361,11 @@ public final class SqliteStore implements EntryStore {
         }
     }
 
-    /** Identifies the file, whatever its name is; null if there is none. */
+    /** Identifies the file by its key, or by its path where files have no key (Windows); null if there is no file. */
     private @Nullable Object identity() {
         try {
-            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            return key == null ? file : key;
         } catch (IOException e) {
             return null;
         }
