@@ -65,9 +65,7 @@ class NarrowPathTests {
         assertThat(links()).isEqualTo(links);
     }
 
-    /** Not in CI: on a busy machine the link is sometimes replaced, though all frames arrive. The cause is not known. */
     @Test
-    @Tag("pre-release")
     void linkOverANarrowPathSurvivesANatThatForgetsItWhileItIsBusy() {
         narrow();
         List<Instant> links = links();
