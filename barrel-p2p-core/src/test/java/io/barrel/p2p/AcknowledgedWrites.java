@@ -29,7 +29,7 @@ final class AcknowledgedWrites {
     }
 
     /** Makes a change for each key, and waits for all acknowledgements. */
-    static void awaitEach(List<String> keys, Function<String, CompletionStage<?>> change) {
+    private static void awaitEach(List<String> keys, Function<String, CompletionStage<?>> change) {
         for (int from = 0; from < keys.size(); from += BATCH) {
             CompletableFuture<?>[] batch = keys.subList(from, Math.min(keys.size(), from + BATCH)).stream()
                     .map(key -> change.apply(key).toCompletableFuture())
@@ -48,20 +48,6 @@ final class AcknowledgedWrites {
     synchronized void remove(StateNode node, String table, List<String> keys) {
         awaitEach(keys, key -> node.remove(table, key));
         keys.forEach(table(table)::remove);
-    }
-
-    synchronized void clear(StateNode node, String map) {
-        awaitEach(List.of(map), node::clear);
-        table(map).clear();
-    }
-
-    /** Those of the keys that have a value, and of which the node has the latest. */
-    synchronized List<String> currentAt(StateNode node, String table, List<String> keys) {
-        Map<String, String> has = node.snapshot(table);
-        return keys.stream()
-                .filter(key ->
-                        has.containsKey(key) && has.get(key).equals(table(table).get(key)))
-                .toList();
     }
 
     /** Fails unless the node has exactly what was acknowledged. */

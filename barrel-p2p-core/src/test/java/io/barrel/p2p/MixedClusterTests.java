@@ -1,62 +1,42 @@
 package io.barrel.p2p;
 
 import static io.barrel.p2p.AcknowledgedWrites.keys;
-import static io.barrel.p2p.Release.V_1538250;
-import static io.barrel.p2p.Release.V_E3651F1;
 import static io.barrel.p2p.StateNode.REMINDERS;
 import static io.barrel.p2p.WriteLoad.MAP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.barrel.testsupport.LogCapture;
+import io.barrel.p2p.schedule.Reminder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Maps and reminders on nodes of a release and of today, over QUIC on loopback, judged by what was acknowledged. */
+/** Nodes of the previous release and of today, over QUIC on loopback, judged by what was acknowledged. */
 @Tag("long")
 class MixedClusterTests {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MixedClusterTests.class);
-
     private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Long enough for each node to compare itself with another twice. */
-    private static final Duration THREE_PERIODS = Duration.ofSeconds(3 * StateNodeProgram.ANTI_ENTROPY_SECONDS);
-
-    private static final int TOMBSTONES = Integer.getInteger("mixed.tombstones", 10_000);
-
-    /** A run with a number of its own also waits for what takes a minute. */
-    private static final boolean MEASURING = Integer.getInteger("mixed.tombstones") != null;
-
-    /** Keep-alives and digests fit into this. A thousand tombstones do not. */
-    private static final long QUIET_BYTES_PER_PERIOD = 15_000;
-
     private static final List<String> TABLES = List.of(MAP, REMINDERS);
-
-    private static final Map<Release, ReleasedCore> CORES = new EnumMap<>(Release.class);
 
     @TempDir
     Path base;
@@ -67,33 +47,26 @@ class MixedClusterTests {
     private final AcknowledgedWrites writes = new AcknowledgedWrites();
     private final List<StateNode> running = new ArrayList<>();
     private final LogCapture log = new LogCapture("io.barrel.p2p");
+    private ReleasedCore released;
 
-    @BeforeAll
-    static void loadReleases(@TempDir Path directory) throws IOException {
-        for (Release release : List.of(V_E3651F1, V_1538250)) {
-            CORES.put(release, new ReleasedCore(release, directory));
-        }
-    }
-
-    @AfterAll
-    static void unloadReleases() throws IOException {
-        for (ReleasedCore core : CORES.values()) {
-            core.close();
-        }
+    @BeforeEach
+    void loadRelease() throws IOException {
+        released = new ReleasedCore(base.resolve("core"));
     }
 
     @AfterEach
-    void stopAll() {
+    void stopAll() throws IOException {
         log.close();
         running.forEach(StateNode::stop);
+        released.close();
     }
 
-    @ParameterizedTest(name = "from {0}, volumes: {1}")
-    @CsvSource({"V_E3651F1, true", "V_E3651F1, false", "V_1538250, true", "V_1538250, false"})
-    void rollingUpgradeUnderWritesLosesNothing(Release release, boolean volumes)
+    @ParameterizedTest(name = "volumes: {0}")
+    @ValueSource(booleans = {true, false})
+    void rollingUpgradeUnderWritesLosesNothing(boolean volumes)
             throws InterruptedException, ExecutionException {
         List<StateNode> old =
-                Stream.of("a", "b", "c").map(name -> startOld(release, name)).toList();
+                Stream.of("a", "b", "c").map(this::startOld).toList();
         awaitReady();
         TABLES.forEach(table -> writes.put(old.get(0), table, keys("key", 1_000), "before"));
         awaitAcknowledged();
@@ -120,151 +93,26 @@ class MixedClusterTests {
         assertNoWarnings();
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "V_E3651F1")
-    void newNodeHandsOverToAnOldOneThatHasJustJoined(Release release) {
+    @Test
+    void newNodeHandsOverToAnOldOneThatHasJustJoined() {
         StateNode leaving = startNew("leaving");
         writes.put(leaving, MAP, keys("key", 10_000), "value");
         writes.put(leaving, REMINDERS, keys("key", 3_000), "payload");
-        StateNode old = startOld(release, "old");
+        StateNode old = startOld("old");
         await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).until(old::isReady);
 
         stop(leaving);
 
         awaitAcknowledged();
         assertNoWarnings();
-        // A node of e3651f1 gives its disk only half a second when it stops.
-        await().atMost(AWAIT_TIMEOUT).until(() -> old.entriesOnDisk() >= 13_000);
         stop(old);
-        startOld(release, "old");
+        startOld("old");
         awaitAcknowledged();
-    }
-
-    /**
-     * Nodes of e3651f1 that once stopped together take each entry for removed that a node lacks which has forgotten a later
-     * removal. Here that is a node with a past of its own.
-     */
-    @ParameterizedTest(name = "the new node runs meanwhile: {0}")
-    @ValueSource(booleans = {true, false})
-    void entriesThatOldNodesEraseAreRestoredFromANewOne(boolean meanwhile) {
-        // A node of e3651f1 looks for removals to forget once a minute, so the timers of this one run faster.
-        StateNode stranger = core(V_E3651F1).start("stranger", base.resolve("stranger"), List.of(), clock, 60);
-        try {
-            // Its past begins with its first write.
-            AcknowledgedWrites.awaitEach(TABLES, table -> stranger.put(table, "own", "value"));
-            StateNode first = startOld(V_E3651F1, "a");
-            startOld(V_E3651F1, "b");
-            startNew("new");
-            awaitReady();
-            TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
-            awaitAcknowledgedForThreePeriods();
-            List.copyOf(running).forEach(this::stop);
-            forgetARemoval(stranger);
-        } finally {
-            stranger.stop();
-        }
-
-        List<StateNode> old = List.of(startOld(V_E3651F1, "a"), startOld(V_E3651F1, "b"));
-        if (meanwhile) {
-            startNew("new");
-        }
-        awaitReady();
-        startOld(V_E3651F1, "stranger");
-        if (!meanwhile) {
-            await().atMost(AWAIT_TIMEOUT)
-                    .untilAsserted(() -> assertThat(old)
-                            .flatMap(node -> TABLES.stream()
-                                    .map(table -> node.snapshot(table).size())
-                                    .toList())
-                            .as("only the entry of the stranger")
-                            .containsOnly(1));
-            startNew("new");
-        }
-
-        awaitAcknowledgedForThreePeriods();
-    }
-
-    private void forgetARemoval(StateNode node) {
-        for (String table : TABLES) {
-            writes.put(node, table, List.of("own", "removed"), "value");
-            writes.remove(node, table, List.of("removed"));
-        }
-        clock.skip(Duration.ofHours(3));
-        await().atMost(AWAIT_TIMEOUT).until(() -> node.entriesOnDisk() == TABLES.size());
-        // Its own time of day has run ahead with its timers.
-        clock.skip(Duration.ofHours(3));
     }
 
     @Test
-    void oldRemovalsTakeEffectOnAnOldNodeAndTheClusterGoesQuiet() {
-        StateNode before = startNew("new");
-        StateNode stale = startOld(V_E3651F1, "stale");
-        awaitReady();
-        List<String> removed = keys("removed", 50);
-        for (String table : List.of(MAP, REMINDERS, "cleared")) {
-            writes.put(stale, table, removed, "value");
-            writes.put(stale, table, keys("kept", 50), "value");
-        }
-        awaitAcknowledged();
-        stop(stale);
-        TABLES.forEach(table -> writes.remove(before, table, removed));
-        writes.clear(before, "cleared");
-        writes.remove(before, MAP, keys("tombstone", TOMBSTONES));
-        AcknowledgedWrites.awaitEach(keys("finished", TOMBSTONES / 25), before::fire);
-        await().atMost(AWAIT_TIMEOUT).until(() -> before.unfinished() == 0);
-        stop(before);
-        clock.skip(Duration.ofDays(2));
-
-        StateNode today = startNew("new");
-        // Acknowledged once it has restored its entries. Until then it answers no peer.
-        writes.put(today, MAP, List.of("kept0"), "again");
-        StateNode empty = startOld(V_E3651F1, "empty");
-        awaitAcknowledged();
-        awaitQuiet(today);
-        assertThat(today.entriesOnDisk()).isGreaterThan(TOMBSTONES + TOMBSTONES / 25);
-        assertThat(empty.entriesOnDisk()).isEqualTo(100);
-        assertThat(today.bytesTransferred()).isLessThan(200_000);
-
-        StateNode returned = startOld(V_E3651F1, "stale");
-        awaitReady();
-        awaitAcknowledgedForThreePeriods();
-        assertThat(returned.entriesOnDisk()).as("the 300 keys that it had").isLessThanOrEqualTo(300);
-        if (MEASURING) {
-            LOG.info("With the stale node: {} bytes a period", awaitTraffic(today, Long.MAX_VALUE));
-            // It keeps the tombstones that it was sent for an hour, and then forgets them within a minute of real time.
-            clock.skip(Duration.ofHours(2));
-            awaitQuiet(today);
-            assertAcknowledged();
-        }
-        assertNoWarnings();
-    }
-
-    private static void awaitQuiet(StateNode node) {
-        long bytes = awaitTraffic(node, QUIET_BYTES_PER_PERIOD);
-        LOG.info(
-                "Quiet with {} entries on disk: {} bytes a period, {} since the start",
-                node.entriesOnDisk(),
-                bytes,
-                node.bytesTransferred());
-    }
-
-    /** Waits until a node transfers fewer bytes in a period than a limit, on average over three, and returns how many. */
-    private static long awaitTraffic(StateNode node, long limit) {
-        AtomicLong total = new AtomicLong(node.bytesTransferred());
-        return await().pollInterval(THREE_PERIODS)
-                .atMost(AWAIT_TIMEOUT)
-                .until(
-                        () -> {
-                            long now = node.bytesTransferred();
-                            return (now - total.getAndSet(now)) / 3;
-                        },
-                        bytes -> bytes < limit);
-    }
-
-    @ParameterizedTest
-    @EnumSource(from = "V_E3651F1")
-    void upgradeIsTakenBackAndDoneAgain(Release release) {
-        StateNode stale = startOld(release, "stale");
+    void upgradeIsTakenBackAndDoneAgain() {
+        StateNode stale = startOld("stale");
         StateNode first = startNew("node");
         awaitReady();
         TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
@@ -280,11 +128,11 @@ class MixedClusterTests {
         for (int size : List.of(1_000, 5_000, 60_000)) {
             writes.put(today, MAP, keys(size + " bytes ", 5), "x".repeat(size));
         }
-        today.declareJob();
+        today.declareJob(id -> {});
         List<Instant> runs = await().atMost(AWAIT_TIMEOUT).until(today::jobRuns, times -> !times.isEmpty());
         stop(today);
 
-        StateNode old = startOld(release, "node");
+        StateNode old = startOld("node");
         awaitAcknowledged();
         await().atMost(AWAIT_TIMEOUT).until(() -> old.jobRuns().containsAll(runs));
         for (String table : TABLES) {
@@ -300,23 +148,91 @@ class MixedClusterTests {
         awaitAcknowledged();
         await().atMost(AWAIT_TIMEOUT).until(() -> again.jobRuns().containsAll(runs));
         // It still has the entries that only the archived tombstones remove.
-        startOld(release, "stale");
+        startOld("stale");
         awaitReady();
         awaitAcknowledged();
         assertNoWarnings();
     }
 
-    private static ReleasedCore core(Release release) {
-        return Objects.requireNonNull(CORES.get(release));
+    @Test
+    void failedAttemptsAreRetriedOnTheOtherRelease() {
+        Set<String> done = ConcurrentHashMap.newKeySet();
+        startOld("old");
+        StateNodeProgram today = startNew("new");
+        for (StateNode node : running) {
+            node.handle("orders", name -> {
+                if (name.startsWith(node.name())) {
+                    throw new IllegalStateException("this release cannot handle " + name);
+                }
+                done.add(name);
+            });
+        }
+        awaitReady();
+
+        Stream.concat(keys("old", 20).stream(), keys("new", 20).stream())
+                .map(name -> today.node.reminders().schedule("orders", name, Reminder.in(Duration.ZERO)))
+                .forEach(scheduled -> assertThat(scheduled).succeedsWithin(AWAIT_TIMEOUT));
+
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(done).hasSize(40));
     }
 
-    /** Starts a node of a release, which joins the node that started last, if one runs. A name keeps its directory. */
-    private StateNode startOld(Release release, String name) {
-        return add(core(release).start(name, base.resolve(name), contacts(), clock, 1));
+    @Test
+    void upgradeThatTurnsTheScopeOnKeepsOneLeaderAndRunsNoTickTwiceThereAndBack() {
+        List<String> runs = new CopyOnWriteArrayList<>();
+        List<BooleanSupplier> candidates = new ArrayList<>();
+        for (String name : List.of("old", "scoped", "back")) {
+            StateNode node = name.equals("scoped")
+                    ? add(new StateNodeProgram(name, base.resolve(name), contacts(), clock, true))
+                    : startOld(name);
+            node.declareJob(runs::add);
+            candidates.add(node.campaign());
+            if (running.size() > 1) {
+                awaitReady();
+                awaitWork(candidates, runs);
+                stop(running.get(0));
+            }
+            awaitWork(candidates, runs);
+        }
+        assertThat(runs).doesNotHaveDuplicates();
     }
 
-    private StateNode startNew(String name) {
-        return add(new StateNodeProgram(name, base.resolve(name), contacts(), clock, 1));
+    /** Waits for three more ticks, and for a leader. There are never two. */
+    private static void awaitWork(List<BooleanSupplier> candidates, List<String> runs) {
+        int before = runs.size();
+        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
+            long leaders = candidates.stream().filter(BooleanSupplier::getAsBoolean).count();
+            assertThat(leaders).isLessThan(2);
+            return leaders == 1 && runs.size() >= before + 3;
+        });
+    }
+
+    @Test
+    void filesAndFailuresPassInBothDirections() throws IOException {
+        StateNode old = startOld("old");
+        StateNode today = startNew("new");
+        awaitReady();
+
+        assertTransfer(old, today);
+        assertTransfer(today, old);
+    }
+
+    private void assertTransfer(StateNode from, StateNode to) throws IOException {
+        Path directory = base.resolve("files-" + to.name());
+        to.acceptFiles(directory);
+        from.sendFile(to, "report");
+        assertThat(directory.resolve("report")).hasContent("report");
+        assertThatIOException()
+                .isThrownBy(() -> from.sendFile(to, "report"))
+                .withMessageContaining("its handler threw an exception;");
+    }
+
+    /** Starts a released node, which joins the node that started last, if one runs. A name keeps its directory. */
+    private StateNode startOld(String name) {
+        return add(released.start(name, base.resolve(name), contacts(), clock));
+    }
+
+    private StateNodeProgram startNew(String name) {
+        return add(new StateNodeProgram(name, base.resolve(name), contacts(), clock, false));
     }
 
     private List<String> contacts() {
@@ -325,7 +241,7 @@ class MixedClusterTests {
                 : List.of(running.get(running.size() - 1).contact());
     }
 
-    private StateNode add(StateNode node) {
+    private <N extends StateNode> N add(N node) {
         running.add(node);
         return node;
     }
@@ -341,10 +257,6 @@ class MixedClusterTests {
 
     private void awaitAcknowledged() {
         await().atMost(AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
-    }
-
-    private void awaitAcknowledgedForThreePeriods() {
-        await().during(THREE_PERIODS).atMost(AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
     }
 
     private void assertNoWarnings() {

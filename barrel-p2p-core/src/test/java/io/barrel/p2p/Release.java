@@ -10,11 +10,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A release that the build is tested against, with its core and the data directories that it wrote. */
+/** A release that the build is tested against, with the data directories that it wrote. */
 enum Release {
     V_99BA390("99ba390"),
     V_E3651F1("e3651f1"),
     V_1538250("1538250");
+
+    /** The only one whose nodes can be in a cluster with current ones, and whose core is kept. */
+    static final Release PREVIOUS = V_1538250;
 
     private final String id;
 

@@ -189,7 +189,7 @@ class ReleasedDataTests {
         @ParameterizedTest
         @ValueSource(strings = {"n1", "n2", "n3"})
         void tombstoneIsRead(String name) {
-            NodeRuntime runtime = new TimeLapseRuntime(new SkippingClock(NEXT_DAY), 1);
+            NodeRuntime runtime = new WallClockRuntime(new SkippingClock(NEXT_DAY));
             EntryStore store = runtime.store(base.resolve(name).resolve("data"));
             try {
                 assertThat(store.load().entries().values().stream().flatMap(List::stream))
@@ -408,7 +408,7 @@ class ReleasedDataTests {
     private BarrelP2p start(NodeId name, SkippingClock clock) {
         return launch(
                 name,
-                new TimeLapseRuntime(clock, 1),
+                new WallClockRuntime(clock),
                 BarrelP2pConfig.builder()
                         .with(ClaimConfig.builder()
                                 .arrivalTimeout(Duration.ofSeconds(1))

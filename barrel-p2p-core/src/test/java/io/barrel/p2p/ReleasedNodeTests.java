@@ -9,7 +9,6 @@ import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.runtime.engine.Version;
 import io.barrel.p2p.messaging.MessageHandler;
-import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
@@ -37,10 +36,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node of a release and nodes of today in one cluster. */
+/** A node of the previous release and nodes of today in one cluster. */
 @Tag("long")
 class ReleasedNodeTests extends LocalNodesTest {
 
@@ -56,13 +53,12 @@ class ReleasedNodeTests extends LocalNodesTest {
     private final List<P2pEvent> events = new CopyOnWriteArrayList<>();
     private int messages;
 
-    @ParameterizedTest
-    @EnumSource
-    void releasedNodeInteroperatesWithCurrentNodes(Release release) throws IOException, InterruptedException {
+    @Test
+    void releasedNodeInteroperatesWithCurrentNodes() throws IOException, InterruptedException {
         LocalNode a = startCommunicating("a");
         LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             assertThat(a.p2p.streams().open(OLD, "news"))
                     .failsWithin(AWAIT_TIMEOUT)
@@ -71,14 +67,11 @@ class ReleasedNodeTests extends LocalNodesTest {
                     .isInstanceOfSatisfying(
                             StreamException.class,
                             failure -> assertThat(failure.failure())
-                                    .isEqualTo(
-                                            release == Release.V_99BA390
-                                                    ? StreamFailure.UNSUPPORTED
-                                                    : StreamFailure.NO_HANDLER));
+                                    .isEqualTo(StreamFailure.NO_HANDLER));
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
-        try (ReleasedNode again = new ReleasedNode(release, directory, OLD.value(), b.contact())) {
+        try (ReleasedNode again = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), b.contact())) {
             awaitCommunication(again);
             a.close();
             nodes.remove(a);
@@ -94,11 +87,10 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
     }
 
-    /** Release 99ba390 knows no runs of messages. */
     @Test
     void releasedNodeGetsMessagesThatAreSentTogether() throws IOException {
         LocalNode a = startCommunicating("a");
-        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, base.resolve("old"), OLD.value(), a.contact())) {
             awaitCommunication(old);
             List<String> said =
                     IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
@@ -110,7 +102,6 @@ class ReleasedNodeTests extends LocalNodesTest {
         }
     }
 
-    /** Release 99ba390 knows one cookie at a time. */
     @Test
     void releasedNodeStaysAndComesBackWhileTheCookieChanges() throws IOException, InterruptedException {
         Cookie former = Cookie.of(ReleasedNodeMain.COOKIE);
@@ -122,7 +113,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         LocalNode a = startCommunicating("a");
         LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             for (LocalNode node : List.of(a, b)) {
                 stop(node);
@@ -133,7 +124,7 @@ class ReleasedNodeTests extends LocalNodesTest {
             awaitStatus(OLD, MemberStatus.LEFT);
         }
         try (ReleasedNode again = new ReleasedNode(
-                Release.V_99BA390, directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
+                Release.PREVIOUS, directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
             awaitCommunication(again);
             for (LocalNode node : List.copyOf(nodes)) {
                 stop(node);
@@ -150,9 +141,8 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     /** An upgrade that is taken back, and done again. */
-    @ParameterizedTest
-    @EnumSource
-    void releasedNodeGoesOnWithADirectoryOfToday(Release release) throws IOException, InterruptedException {
+    @Test
+    void releasedNodeGoesOnWithADirectoryOfToday() throws IOException, InterruptedException {
         NodeId thief = NodeId.of("thief@test");
         NodeId guest = NodeId.of("guest@test");
         PublicKey stolen = NodeIdentity.generate(new SecureRandom()).publicKey();
@@ -175,7 +165,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         stop(today);
         byte[] revocations = Files.readAllBytes(data.resolve("keys/revocations"));
 
-        try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             assertThat(old.request("key")).isEqualTo(key);
             assertThat(old.request("pins")).isEqualTo(pins);
@@ -200,23 +190,16 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
     }
 
-    /** Release 99ba390 does not know the message that asks for a move, but answers where packets come from. */
     @Test
-    void linkToAReleasedNodeMovesAndOneThatItOpenedStays() throws IOException {
+    void linkToAReleasedNodeMovesWhicheverEndOpenedIt() throws IOException {
         LocalNode a = startCommunicating("a");
-        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, base.resolve("old"), OLD.value(), a.contact())) {
             awaitCommunication(old);
             LocalNode b = startCommunicating("b", old.request("contact"));
             awaitCommunication(old);
 
-            assertThat(a.p2p.paths().migrate(OLD, Duration.ofSeconds(30)))
-                    .failsWithin(AWAIT_TIMEOUT)
-                    .withThrowableThat()
-                    .havingCause()
-                    .isInstanceOfSatisfying(
-                            MigrationException.class,
-                            failure -> assertThat(failure.reason()).isEqualTo(MigrationException.Reason.UNSUPPORTED));
             // A busy machine may need several attempts.
+            await().atMost(AWAIT_TIMEOUT).until(() -> moves(a));
             await().atMost(AWAIT_TIMEOUT).until(() -> moves(b));
             awaitCommunication(old);
         }
@@ -315,7 +298,6 @@ class ReleasedNodeTests extends LocalNodesTest {
             assertThat(node.p2p.messaging().request(OLD, "echo", bytes(large), AWAIT_TIMEOUT))
                     .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(bytes(large));
-            awaitManyAtOnce(node);
             assertThat(node.p2p.messaging().send(OLD, "echo", bytes(text), Map.of("traceparent", "00-1-2-01")))
                     .succeedsWithin(AWAIT_TIMEOUT);
             assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), AWAIT_TIMEOUT))
@@ -327,14 +309,6 @@ class ReleasedNodeTests extends LocalNodesTest {
                     .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
         }
-    }
-
-    /** Between nodes of today they would share frames, which the released node does not know. */
-    private static void awaitManyAtOnce(LocalNode node) {
-        List<CompletionStage<Void>> sent = IntStream.range(0, 300)
-                .mapToObj(i -> node.p2p.messaging().send(OLD, "echo", bytes("message " + i)))
-                .toList();
-        assertThat(sent).allSatisfy(message -> assertThat(message).succeedsWithin(AWAIT_TIMEOUT));
     }
 
     /** Whatever the released node, through which its update may have come, makes of that. */

@@ -1,13 +1,17 @@
 package io.barrel.p2p;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
- * The maps, reminders and jobs of a running node, of a release or of today. Public and made of types of the JDK, because it
- * is called across class loaders. A table is a map, or a topic of reminders if its name is {@link #REMINDERS}.
+ * A running node of the previous release or of today. Public and made of types of the JDK, because it is called across
+ * class loaders. A table is a map, or a topic of reminders if its name is {@link #REMINDERS}.
  */
 public interface StateNode {
 
@@ -18,10 +22,7 @@ public interface StateNode {
 
     String contact();
 
-    /** That release has no synchronization state. */
-    boolean runsE3651f1();
-
-    /** Whether it has joined, and is synchronized unless it runs e3651f1. */
+    /** Whether it has joined and is synchronized. */
     boolean isReady();
 
     /** Writes a key, or schedules a reminder. */
@@ -30,27 +31,25 @@ public interface StateNode {
     /** Removes a key, or cancels a reminder. */
     CompletionStage<?> remove(String table, String key);
 
-    CompletionStage<?> clear(String map);
-
     Map<String, String> snapshot(String table);
 
-    /** Schedules a reminder that is due now, and handles its topic here. */
-    CompletionStage<?> fire(String name);
-
-    /** How many reminders of {@link #fire} have not finished. */
-    long unfinished();
-
-    /** Runs a job each second until the node stops. */
-    void declareJob();
+    /** Runs a job each second until the node stops, which passes on the id of each occurrence. */
+    void declareJob(Consumer<String> work);
 
     /** The times for which that job ran last, on any node. */
     List<Instant> jobRuns();
 
-    /** UDP payload that it has sent and received since its start. */
-    long bytesTransferred();
+    /** Handles a topic by passing on the name of each reminder. */
+    void handle(String topic, Consumer<String> work);
 
-    /** Entries on its disk, removals included. */
-    long entriesOnDisk();
+    /** Campaigns in one election until the node stops. The result says whether it leads. */
+    BooleanSupplier campaign();
+
+    /** Accepts files into a directory. Its handler fails for a name that exists there. */
+    void acceptFiles(Path directory);
+
+    /** Sends a file whose content is its name. */
+    void sendFile(StateNode to, String file) throws IOException;
 
     /** Stops it gracefully. Does nothing the second time. */
     void stop();

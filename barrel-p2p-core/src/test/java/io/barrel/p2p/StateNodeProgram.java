@@ -3,6 +3,11 @@ package io.barrel.p2p;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.file.FileContent;
+import io.barrel.p2p.file.FileHandler;
+import io.barrel.p2p.file.FileTransfer;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapOptions;
 import io.barrel.p2p.map.ReplicatedMap;
@@ -12,9 +17,13 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.NodeId;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,21 +31,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Loaded with today's core and with those since e3651f1, so it calls only what all have, but in {@link #isReady}. */
+/** Loaded with today's core and with that of the previous release, so it calls only what both have. */
 final class StateNodeProgram implements StateNode {
-
-    static final int ANTI_ENTROPY_SECONDS = 1;
-
-    private static final String FIRED = "fired";
 
     private final String name;
     final BarrelP2p node;
-    private boolean handling;
 
-    /** Starts a node in a {@link TimeLapseRuntime}. */
-    StateNodeProgram(String name, Path directory, List<String> contacts, Clock clock, int speed) {
+    /** Starts a node of the application "shop", which may be its scope too. */
+    StateNodeProgram(String name, Path directory, List<String> contacts, Clock clock, boolean scoped) {
         this.name = name;
         // Without contacts, a node may wait that long before it runs reminders and jobs.
         ClaimConfig claims = contacts.isEmpty()
@@ -53,11 +59,12 @@ final class StateNodeProgram implements StateNode {
                                 .build())
                         .link(LocalNode.PATIENT)
                         .with(claims)
+                        .with(Scope.of("shop", scoped ? "shop" : null))
                         .replica(ReplicaConfig.builder()
-                                .antiEntropyPeriod(Duration.ofSeconds(ANTI_ENTROPY_SECONDS))
+                                .antiEntropyPeriod(Duration.ofSeconds(1))
                                 .build())
                         .build(),
-                new TimeLapseRuntime(clock, speed));
+                new WallClockRuntime(clock));
         node.start();
     }
 
@@ -72,15 +79,10 @@ final class StateNodeProgram implements StateNode {
     }
 
     @Override
-    public boolean runsE3651f1() {
-        return Release.V_E3651F1.name().equals(getClass().getClassLoader().getName());
-    }
-
-    @Override
     public boolean isReady() {
         return !node.membership().views().active().isEmpty()
                 && node.roster().count(MemberStatus.ALIVE) > 1
-                && (runsE3651f1() || node.synchronization().status().isSynchronized());
+                && node.synchronization().status().isSynchronized();
     }
 
     @Override
@@ -96,11 +98,6 @@ final class StateNodeProgram implements StateNode {
         return table.equals(REMINDERS)
                 ? node.reminders().cancel(table, key)
                 : map(table).remove(key);
-    }
-
-    @Override
-    public CompletionStage<?> clear(String map) {
-        return map(map).clear();
     }
 
     @Override
@@ -123,22 +120,8 @@ final class StateNodeProgram implements StateNode {
     }
 
     @Override
-    public CompletionStage<?> fire(String reminder) {
-        if (!handling) {
-            handling = true;
-            node.reminders().handle(FIRED, occurrence -> {});
-        }
-        return node.reminders().schedule(FIRED, reminder, Reminder.in(Duration.ZERO));
-    }
-
-    @Override
-    public long unfinished() {
-        return node.reminders().status(FIRED).waiting();
-    }
-
-    @Override
-    public void declareJob() {
-        node.schedules().schedule("report", Recurrence.every(Duration.ofSeconds(1)), occurrence -> {});
+    public void declareJob(Consumer<String> work) {
+        node.schedules().schedule("report", Recurrence.every(Duration.ofSeconds(1)), run -> work.accept(run.id()));
     }
 
     @Override
@@ -150,17 +133,31 @@ final class StateNodeProgram implements StateNode {
     }
 
     @Override
-    public long bytesTransferred() {
-        return node.transport().bytesSent() + node.transport().bytesReceived();
+    public void handle(String topic, Consumer<String> work) {
+        node.reminders().handle(topic, run -> work.accept(run.job()));
     }
 
     @Override
-    public long entriesOnDisk() {
-        return node.store().entries();
+    public BooleanSupplier campaign() {
+        Candidacy candidacy = node.leaders().campaign("cleanup");
+        return () -> candidacy.leadership().filter(Leadership::isHeld).isPresent();
+    }
+
+    @Override
+    public void acceptFiles(Path directory) {
+        FileHandler move = file -> Files.move(file.path(), directory.resolve(file.name()));
+        new FileTransfer(node.streams()).accept("files", directory.resolve("arriving"), 100, move);
+    }
+
+    @Override
+    public void sendFile(StateNode to, String file) throws IOException {
+        FileContent content = () -> new ByteArrayInputStream(file.getBytes(UTF_8));
+        new FileTransfer(node.streams()).send(NodeId.of(to.name() + "@test"), "files", file, content);
     }
 
     @Override
     public void stop() {
+        node.retire().toCompletableFuture().join();
         node.stop();
     }
 }

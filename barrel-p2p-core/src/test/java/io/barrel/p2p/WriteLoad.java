@@ -66,8 +66,7 @@ final class WriteLoad implements AutoCloseable {
         if (random.nextBoolean()) {
             writes.put(node, table, keys, "round " + round);
         } else {
-            // e3651f1 acknowledges the removal of an entry that has not reached it, and does nothing.
-            writes.remove(node, table, node.runsE3651f1() ? writes.currentAt(node, table, keys) : keys);
+            writes.remove(node, table, keys);
         }
         rounds.incrementAndGet();
     }

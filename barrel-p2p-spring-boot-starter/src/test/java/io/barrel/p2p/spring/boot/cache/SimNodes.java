@@ -6,9 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
 
 /** Three applications with one database, on a cluster in memory. All seeds share them. One thread at a time. */
 final class SimNodes implements AutoCloseable {
@@ -17,12 +14,6 @@ final class SimNodes implements AutoCloseable {
 
     /** More than a batch of evictions waits and takes. */
     private static final Duration TRANSFER = Duration.ofMillis(60);
-
-    /** By name, so that the test also runs with release e3651f1, which has none. */
-    private static final String CLOCK_NAME = SimNodes.class.getPackageName() + ".CacheClock";
-
-    private static final @Nullable Class<?> CLOCK =
-            ClassUtils.isPresent(CLOCK_NAME, null) ? ClassUtils.resolveClassName(CLOCK_NAME, null) : null;
 
     private final InMemoryCluster cluster = TestCluster.builder(COUNT).seed(1).inMemory();
     private final SimDatabase database = new SimDatabase();
@@ -42,9 +33,7 @@ final class SimNodes implements AutoCloseable {
 
     /** Advances the clock of the caches. The cluster has its own, so that waiting costs nothing. */
     void elapse(Duration duration) {
-        if (CLOCK != null) {
-            ReflectionTestUtils.invokeMethod(CLOCK, "advance", duration);
-        }
+        CacheClock.advance(duration);
     }
 
     void beforeSend() {
