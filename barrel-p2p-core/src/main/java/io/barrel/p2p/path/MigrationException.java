@@ -29,7 +29,7 @@ public final class MigrationException extends RuntimeException {
         NOT_LINKED,
         /** Other nodes relay the packets, over links of their own. */
         RELAYED,
-        /** The other node has opened the link, and runs a version that does not move links when it is asked. */
+        /** No longer reported: every peer moves a link when it is asked. */
         UNSUPPORTED,
         /** The link is being moved already, or there is no port for it: {@link Paths#migrate} has limits. */
         REFUSED,

@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -233,10 +232,6 @@ final class HandOverProtocol {
         if (!active || target != null) {
             return;
         }
-        candidates.keySet().stream()
-                .filter(peer -> links.isLinked(peer) && !links.isCapable(peer, ClaimReplica.CAPABILITY))
-                .toList()
-                .forEach(this::decline);
         NodeId next =
                 candidates.keySet().stream().filter(links::isLinked).findFirst().orElse(null);
         if (next != null) {

@@ -26,7 +26,7 @@ final class LinkEventDispatcher {
     private final ReplicatedStates states;
     private final NodeExchange exchange;
 
-    /** Neighbours whose edge was agreed over a superseded link while there was no other, so that their capabilities are not known yet. */
+    /** Neighbours whose edge was agreed over a superseded link while there was no other. No sync can begin yet. */
     private final Set<NodeId> awaitingLink = new HashSet<>();
 
     /** The link that has ended, while the overlay learns of that. */
@@ -73,7 +73,7 @@ final class LinkEventDispatcher {
 
     private void announceIfAwaited(NodeId peer) {
         if (awaitingLink.remove(peer)) {
-            states.onNeighbourUp(peer, context.now);
+            states.enqueue(new ReplicaInput.NeighborUp(peer), context.now);
         }
     }
 
@@ -97,8 +97,9 @@ final class LinkEventDispatcher {
     void onNeighborUp(PeerUp up) {
         context.steps.add(() -> gossip.handle(new GossipInput.NeighborUp(up.node())));
         roster.enqueue(new RosterInput.NeighborUp(up.node()));
-        states.onNeighbourUp(up.node(), context.now);
-        if (!context.ports.links().isLinked(up.node())) {
+        if (context.ports.links().isLinked(up.node())) {
+            states.enqueue(new ReplicaInput.NeighborUp(up.node()), context.now);
+        } else {
             awaitingLink.add(up.node());
         }
     }

@@ -237,14 +237,14 @@ final class NodeExchange {
         }
 
         @Override
-        public boolean isCapable(NodeId peer) {
-            return context.ports.links().isCapable(peer, Exchange.CAPABILITY);
+        public boolean canRetransmit(NodeId peer) {
+            return context.ports.links().isLinked(peer);
         }
 
         /** Messages that go over others are limited one by one. */
         @Override
         public boolean acceptsBatches(NodeId peer) {
-            return peer.equals(self) || (isCapable(peer) && !relays.isRelayed(peer));
+            return peer.equals(self) || (context.ports.links().isLinked(peer) && !relays.isRelayed(peer));
         }
 
         @Override

@@ -162,7 +162,7 @@ public final class NodeMachine {
         return time.hybridClock().highWater();
     }
 
-    /** Whether the roster and all replicated states have completed a sync with a neighbour. */
+    /** Whether the roster, the services and the revocations have completed a sync with a neighbour. */
     public boolean hasCompletedSync() {
         return roster.roster().hasCompletedSync() && states.haveCompletedSync();
     }

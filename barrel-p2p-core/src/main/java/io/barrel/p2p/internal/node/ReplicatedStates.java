@@ -67,7 +67,6 @@ final class ReplicatedStates {
     private final BiConsumer<String, ByteBuffer> publish;
     private final Consumer<StateOutput> others;
     private final NodeId self;
-    private final NodeLinks links;
     private final List<DurableState> durable = new ArrayList<>();
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
     private final BooleanSupplier hasNeighbours;
@@ -107,7 +106,6 @@ final class ReplicatedStates {
         this.handedOver = handedOver;
         this.publish = publish;
         this.others = others;
-        this.links = ports.links();
         this.self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
         IntSupplier members =
@@ -264,24 +262,15 @@ final class ReplicatedStates {
         return type.cast(state);
     }
 
-    /** Whether each state has completed a sync with another node. */
+    /** Whether the services and the revocations have completed a sync with another node. */
     boolean haveCompletedSync() {
-        return states.values().stream().allMatch(state -> state.hasCompletedSync() || state.capability() != null);
+        return state(ServiceReplica.NAME, ServiceReplica.class).hasCompletedSync()
+                && state(RevocationReplica.NAME, RevocationReplica.class).hasCompletedSync();
     }
 
     /** Passes an input to all states. */
     void enqueue(StateInput input, long now) {
         states.values().forEach(state -> context.steps.add(() -> state.handle(input, now)));
-    }
-
-    /** A node became a neighbour: the states that it supports are synced with it. */
-    void onNeighbourUp(NodeId node, long now) {
-        for (ReplicatedState state : states.values()) {
-            String capability = state.capability();
-            if (capability == null || links.isCapable(node, capability)) {
-                context.steps.add(() -> state.handle(new ReplicaInput.NeighborUp(node), now));
-            }
-        }
     }
 
     private void enqueue(String name, StateInput input, long now) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ringSize partitions of the shard ring
  * @param clusterName the cluster it belongs to, at most {@link Limits#MAX_CLUSTER_NAME} characters
  * @param metadata free pairs, at most {@link Limits#MAX_METADATA} bytes in all
- * @param seen the observed address of its peer; null if it cannot know, or does not send it, as earlier versions
+ * @param seen the observed address of its peer; null if it cannot know
  * @param dialBack whether it asks the peer that it dialled to dial it at {@code address}
  * @param registration its row in a database; null without discovery through one, and up to 1538250
  */
@@ -37,6 +37,9 @@ public record Session(
 
     /** The protocol version of this implementation. */
     public static final int PROTOCOL_VERSION = 1;
+
+    /** What every peer can do. A session must list them, or release 3 does not use them with this node. */
+    public static final List<String> BASE_CAPABILITIES = List.of("coordination", "migration", "messages-2");
 
     /** Takes copies of the collections. */
     public Session {

@@ -27,9 +27,6 @@ public interface Link {
     /** When this many bytes wait on a lane, no more should be sent on it. */
     int LANE_HIGH_WATER = 256 << 10;
 
-    /** The session capability of a node that migrates links at the request of the other end. */
-    String MIGRATION = "migration";
-
     /** The same number at both ends, derived from the handshake's nonces; never 0. */
     long id();
 

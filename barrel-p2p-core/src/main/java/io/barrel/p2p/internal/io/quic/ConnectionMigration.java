@@ -21,10 +21,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // tasks of the loop, which do nothing when the link has ended
 final class ConnectionMigration {
 
-    /**
-     * Maximum number of migrations of a link. Nodes of the first release support 64 addresses, and a NAT may need some
-     * of them.
-     */
+    /** Maximum number of migrations of a link. */
     static final int MAX_MIGRATIONS = 40;
 
     /** Interval of pings from a new port until the peer responds there. */
@@ -71,12 +68,9 @@ final class ConnectionMigration {
             ended.accept(failure(Reason.REFUSED, "it is being moved already"));
         } else if (connection.dialled()) {
             migrate(timeoutMillis, ended);
-        } else if (isSupportedByPeer()) {
+        } else {
             await(timeoutMillis, ended);
             request.run();
-        } else {
-            String why = "that node has opened it, and runs a version that does not move links";
-            ended.accept(failure(Reason.UNSUPPORTED, why));
         }
     }
 
@@ -128,11 +122,6 @@ final class ConnectionMigration {
             sockets.closeAfterDrain(before);
             end(null);
         }
-    }
-
-    /** Whether the peer runs a version that supports migration and its probes. */
-    boolean isSupportedByPeer() {
-        return peer.session().capabilities().contains(Link.MIGRATION);
     }
 
     /** Whether this node sends from a new port, and has received nothing there yet. */

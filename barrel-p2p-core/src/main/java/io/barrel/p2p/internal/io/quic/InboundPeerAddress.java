@@ -63,17 +63,6 @@ final class InboundPeerAddress extends InetSocketAddress {
     /** Hands a packet of the connection to the codec. */
     void receive(ChannelHandlerContext codec, DatagramPacket packet) {
         sender = packet.sender();
-        QuicLink link = connection.link();
-        if (!sender.equals(current) && link != null && !link.migration().isSupportedByPeer()) {
-            // It does not support probes. So the codec sees the real address, and validates a path whose MTU it does
-            // not know.
-            PacketSizeLimiter packets = PacketSizeLimiter.of(connection.channel());
-            packets.shrink();
-            packets.limitNext(0);
-            probePending = false;
-            candidate = null;
-            current = sender;
-        }
         if (sender.equals(current)) {
             current = sender; // The socket that leads there may be another one.
             codec.fireChannelRead(candidate == null ? packet : withStableSender(packet));

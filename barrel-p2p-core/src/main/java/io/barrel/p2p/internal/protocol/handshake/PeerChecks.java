@@ -208,6 +208,11 @@ record PeerChecks(LocalAuthContext local) {
                     AuthFailure.UNSUPPORTED_VERSION,
                     "the peer speaks session protocols " + range(theirs) + ", this node " + range(ours));
         }
+        if (theirs.capabilities().isEmpty()) {
+            // It has the same protocol version, but would ignore batches of messages and requests to retransmit.
+            throw new HandshakeException(
+                    AuthFailure.UNSUPPORTED_VERSION, "the peer runs release 1: upgrade it one release at a time");
+        }
         if (!theirs.clusterName().equals(ours.clusterName())) {
             throw new HandshakeException(
                     AuthFailure.CLUSTER_MISMATCH,

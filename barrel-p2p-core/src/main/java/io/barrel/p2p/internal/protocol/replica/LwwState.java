@@ -119,11 +119,6 @@ public abstract class LwwState implements ReplicatedState {
     }
 
     @Override
-    public final boolean hasCompletedSync() {
-        return map.replica().sessionsCompleted() > 0;
-    }
-
-    @Override
     public final void handle(StateInput input, long now) {
         if (input instanceof ReplicaInput of) {
             map.handle(of, now);

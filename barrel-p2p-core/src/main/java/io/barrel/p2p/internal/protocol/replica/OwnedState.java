@@ -157,7 +157,7 @@ public abstract class OwnedState implements ReplicatedState {
         return name;
     }
 
-    @Override
+    /** Whether a sync session with another node has completed: what is missing here is then missing there, too. */
     public final boolean hasCompletedSync() {
         return completedSyncs() > 0;
     }

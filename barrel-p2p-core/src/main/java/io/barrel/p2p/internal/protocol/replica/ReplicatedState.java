@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.protocol.Effects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a node that every node holds a copy of, such as the services. A state machine without thread, clock or
@@ -19,16 +18,4 @@ public interface ReplicatedState {
      * @param now the time, in milliseconds of a clock that never goes back
      */
     void handle(StateInput input, long now);
-
-    /**
-     * The capability that another node must list in its session to know this state; null if every version knows it.
-     * The
-     * state is synced with such neighbours only.
-     */
-    default @Nullable String capability() {
-        return null;
-    }
-
-    /** Whether a sync session with another node has completed: what is missing here is then missing there, too. */
-    boolean hasCompletedSync();
 }

@@ -157,14 +157,11 @@ final class ClientSide {
         }
     }
 
-    /** The peer has restarted, perhaps with a release that does not support batches. */
+    /** The peer has restarted, and knows nothing of the calls that were sent. */
     void onPeerRestarted(PeerSession session) {
         String detail = "that node restarted meanwhile";
         for (Conversation conversation : session.clientConversations.values()) {
             reset(conversation, MessagingFailure.UNREACHABLE, detail);
-            if (!ports.isCapable(session.node)) {
-                conversation.sendWindow.clearBatches(call -> calls.fail(call, MessagingFailure.UNREACHABLE, detail));
-            }
         }
     }
 

@@ -21,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exchange {
 
-    /**
-     * The capability that a node lists in its sessions if it supports batches and retransmits on request.
-     */
-    public static final String CAPABILITY = "messages-2";
-
     private static final long SWEEP_PERIOD_MILLIS = 60_000;
 
     /** How often replies to unreachable nodes are checked, in milliseconds. */

@@ -12,8 +12,8 @@ public interface ExchangePorts {
     /** Whether a lane of the link to a node is writable. */
     boolean isWritable(NodeId peer, int lane);
 
-    /** Whether a node is linked and has {@link Exchange#CAPABILITY}. */
-    boolean isCapable(NodeId peer);
+    /** Whether a node can be asked to retransmit messages. That takes a link, so this node itself cannot. */
+    boolean canRetransmit(NodeId peer);
 
     /** Whether a {@link Batch} may be sent to a node. */
     boolean acceptsBatches(NodeId peer);

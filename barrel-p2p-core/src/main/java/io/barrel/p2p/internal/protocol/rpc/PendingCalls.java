@@ -108,7 +108,7 @@ final class PendingCalls {
                         && parent.message().wantsReply()
                         && parent.message().from().equals(call.to())
                 ? ", and a request of that node is being handled here: if it comes from a handler that waits"
-                        + " on another thread, or from a node of release 99ba390, the two are deadlocked"
+                        + " on another thread, the two are deadlocked"
                 : "";
     }
 }

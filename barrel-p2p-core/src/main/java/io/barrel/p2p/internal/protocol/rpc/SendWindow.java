@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -213,21 +212,8 @@ final class SendWindow {
 
     /** Removes the queued messages. */
     void clear(Consumer<OutboundCall> lost) {
-        clear(item -> true, lost);
-    }
-
-    /** Removes the queued batches. */
-    void clearBatches(Consumer<OutboundCall> lost) {
-        clear(item -> item.messageCount > 1, lost);
-    }
-
-    private void clear(Predicate<OutboundMessage> which, Consumer<OutboundCall> lost) {
         for (int left = queue.size(); left > 0; left--) {
             OutboundMessage item = removeFirst();
-            if (!which.test(item)) {
-                add(item);
-                continue;
-            }
             item.releasePayload();
             if (item.call != null) {
                 lost.accept(item.call);

@@ -16,7 +16,6 @@ import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
 import io.barrel.p2p.internal.io.keys.NodeKeys;
 import io.barrel.p2p.internal.io.link.IdleDetector;
-import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportConfig;
@@ -25,14 +24,12 @@ import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
-import io.barrel.p2p.internal.protocol.rpc.Exchange;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
 import io.barrel.p2p.internal.runtime.storage.StartupCheck;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.transport.DatagramRelay;
@@ -51,6 +48,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,7 +212,8 @@ public final class NodeContext {
         return new Session(
                 Session.PROTOCOL_VERSION,
                 Session.PROTOCOL_VERSION,
-                List.of(ClaimReplica.CAPABILITY, Link.MIGRATION, Exchange.CAPABILITY, Plumtree.CAPABILITY),
+                Stream.concat(Session.BASE_CAPABILITIES.stream(), Stream.of(Plumtree.CAPABILITY))
+                        .toList(),
                 address.self().address(),
                 incarnation.get(),
                 0,

@@ -46,9 +46,6 @@ public final class ClaimReplica extends OwnedState {
     /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:claims";
 
-    /** The capability that a node names in its sessions if it knows claims. */
-    public static final String CAPABILITY = "coordination";
-
     /** The loop of a node that holds a seat runs this often, so that a pause is measured more exactly. */
     private static final long HOLDER_HEARTBEAT_MILLIS = 250;
 
@@ -79,11 +76,6 @@ public final class ClaimReplica extends OwnedState {
         this.events = events;
         this.scopes = scopes;
         this.view = new ClaimView(scopes.local(), ports.pauses().watch(PauseDetector.FAILOVER_MILLIS));
-    }
-
-    @Override
-    public String capability() {
-        return CAPABILITY;
     }
 
     /** Who holds which seats. Any thread. */

@@ -20,7 +20,6 @@ import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -109,16 +108,6 @@ public final class EvictionReplica implements ReplicatedState {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public String capability() {
-        return ClaimReplica.CAPABILITY;
-    }
-
-    @Override
-    public boolean hasCompletedSync() {
-        return replica.sessionsCompleted() > 0;
     }
 
     /** Equal on nodes that hold the same. */

@@ -25,7 +25,6 @@ import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncPorts;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -104,11 +103,6 @@ public final class MapsReplica extends LwwState implements DurableState {
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, effects::emit);
         this.incarnations = dependencies.incarnations();
         this.rules = dependencies.rules();
-    }
-
-    @Override
-    public String capability() {
-        return ClaimReplica.CAPABILITY;
     }
 
     @Override

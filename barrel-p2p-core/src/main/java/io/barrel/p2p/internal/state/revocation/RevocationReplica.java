@@ -85,7 +85,7 @@ public final class RevocationReplica implements ReplicatedState {
         return NAME;
     }
 
-    @Override
+    /** Whether a sync session with another node has completed: what is missing here is then missing there, too. */
     public boolean hasCompletedSync() {
         return replica.sessionsCompleted() > 0;
     }

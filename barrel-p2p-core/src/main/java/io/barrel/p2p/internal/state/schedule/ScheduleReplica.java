@@ -23,7 +23,6 @@ import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncPorts;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.claim.NameSharing;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
@@ -148,16 +147,6 @@ public final class ScheduleReplica implements DurableState {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public String capability() {
-        return ClaimReplica.CAPABILITY;
-    }
-
-    @Override
-    public boolean hasCompletedSync() {
-        return replica.sessionsCompleted() > 0;
     }
 
     /** The jobs. Any thread. */

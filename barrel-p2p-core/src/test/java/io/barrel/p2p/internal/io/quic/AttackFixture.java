@@ -100,7 +100,7 @@ final class AttackFixture implements AutoCloseable {
         Session session = new Session(
                 1,
                 1,
-                List.of(),
+                Session.BASE_CAPABILITIES,
                 new PeerAddress("127.0.0.1", 9),
                 1,
                 0,

@@ -16,7 +16,6 @@ import java.net.InetAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -156,14 +155,6 @@ class ConnectionMigrationTests {
         assertThat(seenPort(b, theirs))
                 .isEqualTo(localPort(a, link))
                 .isNotEqualTo(a.address().port());
-    }
-
-    @Test
-    void nodeOfAnEarlierVersionIsNotAsked() {
-        b.authenticator.capabilities = List.of();
-        a.link(b);
-
-        assertThat(migrate(b, b.lastLink())).contains(Reason.UNSUPPORTED);
     }
 
     private Outcome moveWhereNothingIsReceived(Link link, long timeoutMillis) {

@@ -6,16 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.internal.base.framing.Protocols;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.wire.PeerAddress;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,39 +58,6 @@ class InboundPeerAddressTests {
 
             assertThat(seen(b, theirs)).isEqualTo(before);
             assertThat(received(observer)).isPositive().isLessThanOrEqualTo(3 * sent.get());
-        }
-    }
-
-    @Test
-    void peerOfAnEarlierVersionMigratesWithoutAnsweringProbes() {
-        try (TransportTestNode a = TransportTestNode.start("a");
-                TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay nat = new UdpRelay(b.address(), (toServer, number) -> false)) {
-            b.authenticator.capabilities = List.of();
-            Link link = a.link(b, nat.address());
-            Link theirs = b.lastLink();
-            PeerAddress before = seen(b, theirs);
-            a.run(() -> ((QuicLink) link).connection().channel().pipeline().addFirst(new NoDatagrams()));
-
-            nat.rebind();
-            a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
-            b.send(theirs, Protocols.MEMBERSHIP, new byte[100_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1);
-
-            assertThat(seen(b, theirs)).isNotEqualTo(before);
-        }
-    }
-
-    private static final class NoDatagrams extends ChannelInboundHandlerAdapter {
-
-        @Override
-        public void channelRead(ChannelHandlerContext ctx, Object message) {
-            if (message instanceof ByteBuf datagram) {
-                datagram.release();
-            } else {
-                ctx.fireChannelRead(message);
-            }
         }
     }
 

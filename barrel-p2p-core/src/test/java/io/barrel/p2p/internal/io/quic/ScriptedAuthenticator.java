@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
 import io.barrel.p2p.internal.base.framing.Session;
-import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.internal.protocol.handshake.Authenticator;
 import io.barrel.p2p.internal.protocol.handshake.Handshake;
@@ -39,9 +38,6 @@ class ScriptedAuthenticator implements Authenticator {
 
     /** Why every peer is refused; null to admit. */
     volatile @Nullable AuthFailure refusal;
-
-    /** What every peer is able to do. */
-    volatile List<String> capabilities = List.of(Link.MIGRATION);
 
     /** Whether handshakes send nothing at all. */
     volatile boolean silent;
@@ -182,7 +178,7 @@ class ScriptedAuthenticator implements Authenticator {
         }
 
         private AuthenticatedPeer peer(NodeId node) {
-            Session session = new Session(1, 1, capabilities, new PeerAddress("127.0.0.1", 1), 1, 0, 64, "", Map.of());
+            Session session = new Session(1, 1, List.of(), new PeerAddress("127.0.0.1", 1), 1, 0, 64, "", Map.of());
             return new AuthenticatedPeer(
                     node, PublicKey.of(new byte[PublicKey.LENGTH]), session, session, Assurance.IDENTITY, linkId);
         }

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.handshake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.wire.AuthFailure;
@@ -10,6 +11,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -169,6 +171,13 @@ class HandshakeFailureTests {
         assertSessionRefused(bob.session("prod", 64, 1, 1), AuthFailure.CLUSTER_MISMATCH, "'test'", "'prod'");
         assertSessionRefused(bob.session("test", 32, 1, 1), AuthFailure.RING_SIZE_MISMATCH, "64", "32");
         assertSessionRefused(bob.session("test", 64, 2, 3), AuthFailure.UNSUPPORTED_VERSION, "1 to 1", "2 to 3");
+    }
+
+    @Test
+    void nodeWithoutCapabilitiesIsRefusedAsTooOld() {
+        alice.session = new Session(1, 1, List.of(), alice.session.address(), 7, 0, 64, "test", Map.of());
+
+        assertSessionRefused(bob, AuthFailure.UNSUPPORTED_VERSION, "release 1");
     }
 
     @Test

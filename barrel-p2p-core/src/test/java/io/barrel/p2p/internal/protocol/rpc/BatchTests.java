@@ -89,23 +89,6 @@ class BatchTests {
     }
 
     @Test
-    void queuedBatchFailsIfTheNodeRestartsWithoutBatchSupport() {
-        b.full = true;
-        a.full = true;
-        OutboundCall run = a.send(b, "echo", THREE);
-        OutboundCall alone = a.send(b, "echo", "m0");
-        net.unlink(a, b);
-        a.full = false;
-        b.capable = false;
-        b.incarnation++;
-        net.link(a, b);
-        net.run(100);
-        assertThat(a.outcome(run)).isEqualTo("UNREACHABLE");
-        assertThat(a.outcome(alone)).isEqualTo("ok ");
-        assertThat(b.handled).isEqualTo(handled(1));
-    }
-
-    @Test
     void messagesAreAcceptedUpToTheQueueCapacity() {
         Node small = net.add("small", new MessagingConfig(Duration.ofSeconds(10), 1 << 20, 3, 1));
         net.link(small, b);

@@ -66,11 +66,11 @@ class ExchangeFuzzTests implements ExchangePorts {
 
     @Override
     public boolean acceptsBatches(NodeId peer) {
-        return isCapable(peer);
+        return canRetransmit(peer);
     }
 
     @Override
-    public boolean isCapable(NodeId peer) {
+    public boolean canRetransmit(NodeId peer) {
         return peer.equals(PEERS.get(0));
     }
 
@@ -187,7 +187,7 @@ class ExchangeFuzzTests implements ExchangePorts {
             if (output instanceof RecordingEffects.Send send) {
                 assertThat(MessageCodec.decode(MessageCodec.encode(send.message(MessageFrame.class))))
                         .contains(send.message(MessageFrame.class));
-                assertThat(send.message(MessageFrame.class).kind() == Kind.CASTS && !isCapable(send.to()))
+                assertThat(send.message(MessageFrame.class).kind() == Kind.CASTS && !canRetransmit(send.to()))
                         .as("several messages in a frame for a node that knows no such frame")
                         .isFalse();
                 epochs.put(send.to(), send.message(MessageFrame.class).epoch());

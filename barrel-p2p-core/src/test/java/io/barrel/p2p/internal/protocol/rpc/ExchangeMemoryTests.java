@@ -353,7 +353,7 @@ class ExchangeMemoryTests {
                         ExchangeNet.bytes("m" + number))));
     }
 
-    /** As nodes of release 99ba390, which do not know the frame that asks for messages again. */
+    /** As the messages that a node sends to itself, which cannot be retransmitted. */
     @Test
     void messagesOfOthersBeyondTheMemoryAreRefusedAndSmallOnesToOthersAreNot() {
         a.capable = false;

@@ -88,7 +88,7 @@ final class ExchangeNet {
         /** How many more frames its links take before they are full. */
         int capacity = Integer.MAX_VALUE;
 
-        /** Whether it has {@link Exchange#CAPABILITY}. */
+        /** Whether it gets batches, unlike a relayed node, and requests to retransmit, unlike the local one. */
         boolean capable = true;
 
         Node(String name, MessagingConfig config, NodeMemory memory) {
@@ -108,14 +108,14 @@ final class ExchangeNet {
         }
 
         @Override
-        public boolean isCapable(NodeId peer) {
+        public boolean canRetransmit(NodeId peer) {
             Node other = nodes.get(peer);
             return other != null && other.capable;
         }
 
         @Override
         public boolean acceptsBatches(NodeId peer) {
-            return isCapable(peer);
+            return canRetransmit(peer);
         }
 
         @Override

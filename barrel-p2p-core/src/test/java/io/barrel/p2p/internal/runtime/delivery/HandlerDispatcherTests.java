@@ -171,7 +171,7 @@ class HandlerDispatcherTests implements ExchangePorts {
     }
 
     @Override
-    public boolean isCapable(NodeId peer) {
+    public boolean canRetransmit(NodeId peer) {
         return true;
     }
 
