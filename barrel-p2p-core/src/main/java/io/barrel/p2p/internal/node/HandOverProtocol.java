@@ -68,9 +68,6 @@ final class HandOverProtocol {
 
     private @Nullable NodeId target;
 
-    /** A member that has the entries, but cannot confirm that it stays. */
-    private @Nullable NodeId unconfirmed;
-
     /** The outcome if no member takes the entries. */
     private Outcome failure = Outcome.NOBODY_STAYS;
 
@@ -178,7 +175,6 @@ final class HandOverProtocol {
         switch (Collections.min(
                 receipts.values().stream().map(SyncOutput.HandedOver::receipt).toList())) {
             case STORED -> onStored(peer);
-            case RECEIVED -> unconfirmed = peer;
             case REFUSED -> failure = Outcome.REFUSED;
             case LEAVING -> {
                 // It has the entries on its disk too, which may go with it.
@@ -206,12 +202,12 @@ final class HandOverProtocol {
             return;
         }
         if (now >= deadline) {
-            abandon(Outcome.TIMED_OUT);
+            end(Outcome.TIMED_OUT, null);
             return;
         }
         effects.schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now));
         if (searchUntil != 0 && now >= searchUntil) {
-            abandon(failure);
+            end(failure, null);
             return;
         }
         NodeId silent = target;
@@ -239,8 +235,8 @@ final class HandOverProtocol {
             lastResponseAt = now;
             receipts.clear();
             states.sync(new SyncInput.HandOver(next), now);
-        } else if (unconfirmed != null || (candidates.isEmpty() && searchUntil == 0 && searches == MAX_SEARCHES)) {
-            abandon(failure);
+        } else if (candidates.isEmpty() && searchUntil == 0 && searches == MAX_SEARCHES) {
+            end(failure, null);
         } else if (!candidates.isEmpty()) {
             dial();
         } else if (searchUntil == 0) {
@@ -264,7 +260,7 @@ final class HandOverProtocol {
         }
         searchUntil = 0;
         if (contact == null) {
-            abandon(failure);
+            end(failure, null);
             return;
         }
         // One that has declined may be found again under another address.
@@ -280,10 +276,6 @@ final class HandOverProtocol {
                 effects.connect(peer);
             }
         }
-    }
-
-    private void abandon(Outcome outcome) {
-        end(unconfirmed == null ? outcome : Outcome.TAKEN, unconfirmed);
     }
 
     private void end(Outcome outcome, @Nullable NodeId receiver) {

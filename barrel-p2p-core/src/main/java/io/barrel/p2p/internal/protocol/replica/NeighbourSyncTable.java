@@ -30,7 +30,7 @@ final class NeighbourSyncTable {
             return state == null || !state.full();
         }
 
-        /** A node of release e3651f1 sends no summary, and counts as synchronized. */
+        /** A node of release 2 sends no summary, and counts as synchronized. */
         int distance() {
             return state == null ? 0 : state.distance();
         }
@@ -121,6 +121,17 @@ final class NeighbourSyncTable {
     /** Whether the last complete sync session with each of them began at that time or later. */
     boolean areSyncedSince(long time) {
         return all.values().stream().allMatch(neighbour -> neighbour.syncStartedAt >= time);
+    }
+
+    /** One whose messages have no summary; null if there is none. */
+    @Nullable
+    NodeId withoutSummary() {
+        for (Map.Entry<NodeId, Neighbour> entry : all.entrySet()) {
+            if (entry.getValue().reported && entry.getValue().state == null) {
+                return entry.getKey();
+            }
+        }
+        return null;
     }
 
     boolean isAnySynchronized() {

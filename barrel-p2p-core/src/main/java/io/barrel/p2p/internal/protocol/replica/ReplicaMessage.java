@@ -74,12 +74,10 @@ public sealed interface ReplicaMessage {
 
     /** What became of the entries that a node has handed over, from the worst to the best. */
     enum Receipt {
-        /** The peer has no capacity for them, or its disk fails. */
+        /** The peer has no capacity for them, its disk fails, or its release sends no receipt. */
         REFUSED,
         /** The peer stops as well. */
         LEAVING,
-        /** The peer has them, but its release does not report more. */
-        RECEIVED,
         /** They are on the disk of the peer, which stays. */
         STORED
     }

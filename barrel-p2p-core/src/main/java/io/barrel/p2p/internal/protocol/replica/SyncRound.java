@@ -35,7 +35,7 @@ final class SyncRound {
     ReplicaSummary peerSummary;
 
     /** What became of the entries that the peer got. */
-    ReplicaMessage.Receipt receipt = ReplicaMessage.Receipt.RECEIVED;
+    ReplicaMessage.Receipt receipt = ReplicaMessage.Receipt.REFUSED;
 
     SyncRound(SyncSession session, boolean withArchive, boolean handsOver, long startedAt) {
         this.session = session;

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class SyncView {
     volatile long horizon;
     volatile SyncNotice.@Nullable DroppedEarly droppedEarly;
     volatile long setAside;
+    volatile @Nullable NodeId outdatedNeighbour;
     private final MemoryBudget memory;
 
     SyncView(MemoryBudget memory) {
@@ -61,6 +63,11 @@ public final class SyncView {
     /** The tombstones that it has dropped for lack of room since the start of the node; empty if there are none. */
     public Optional<SyncNotice.DroppedEarly> droppedEarly() {
         return Optional.ofNullable(droppedEarly);
+    }
+
+    /** A neighbour that runs release 2, which the handshake cannot tell from release 3. */
+    public Optional<NodeId> outdatedNeighbour() {
+        return Optional.ofNullable(outdatedNeighbour);
     }
 
     /** The time of the newest tombstone that it has dropped, in milliseconds since 1970; 0 if there is none. */

@@ -132,7 +132,7 @@ final class SyncLog {
                 log.atInfo()
                         .addKeyValue("node", self)
                         .log("No other node stays: {} are kept in data directories only", counts);
-            case REFUSED -> failed("the members that stay have no room, or cannot write to their disks", counts);
+            case REFUSED -> failed("the members that stay have no room, a failing disk, or too old a release", counts);
             case INCOMPLETE ->
                 failed(
                         result.lacking().isEmpty()
