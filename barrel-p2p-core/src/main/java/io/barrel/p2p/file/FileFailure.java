@@ -9,7 +9,7 @@ public enum FileFailure {
     TOO_LARGE,
     /** Refused: the content changed between computing its checksum and sending it. */
     CHECKSUM_MISMATCH,
-    /** Refused: a receiver of release e3651f1 was busy with a file of equal content for 30 s. */
+    /** No longer reported: a receiver now takes files of equal content at the same time. */
     BUSY,
     /** The {@link FileHandler} threw an exception. The receiver has logged it and deleted the file. */
     HANDLER_FAILED,

@@ -21,6 +21,8 @@ record FileHeader(String name, long length, String checksum) {
     private static final String NAME = "file-name";
     private static final String LENGTH = "file-length";
     private static final String CHECKSUM = "file-sha256";
+
+    /** Without it, a receiver of release 3 does not say why it has failed. */
     private static final String RESET_CODES = "file-reset-codes";
 
     /** Reads a file to the end. */
@@ -41,11 +43,6 @@ record FileHeader(String name, long length, String checksum) {
             throw new IOException("the stream is not a file transfer: the other node must use FileTransfer");
         }
         return new FileHeader(name, Long.parseLong(length), checksum);
-    }
-
-    /** Whether the sender of a stream with this context understands {@link ResetCode}s. */
-    static boolean knowsResetCodes(Map<String, String> context) {
-        return context.containsKey(RESET_CODES);
     }
 
     Map<String, String> context() {

@@ -16,7 +16,7 @@ public final class FileRefusedException extends IOException {
         this.reason = reason;
     }
 
-    /** {@link FileFailure#TOO_LARGE}, {@link FileFailure#CHECKSUM_MISMATCH}, {@link FileFailure#BUSY} or {@link FileFailure#UNKNOWN}. */
+    /** {@link FileFailure#TOO_LARGE}, {@link FileFailure#CHECKSUM_MISMATCH} or {@link FileFailure#UNKNOWN}. */
     public FileFailure reason() {
         return reason;
     }

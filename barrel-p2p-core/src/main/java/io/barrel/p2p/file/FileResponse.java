@@ -13,9 +13,7 @@ enum FileResponse {
     CONTINUE(0, FileFailure.UNKNOWN, ""),
     /** The number is the longest file that it takes. */
     TOO_LONG(1, FileFailure.TOO_LARGE, "it accepts files of up to %,d bytes"),
-    /** Only release e3651f1 sends it. */
-    ARRIVING(2, FileFailure.BUSY, "it is already receiving the same content; send it again later"),
-    /** The content has another checksum than was announced. */
+    /** The content has another checksum than was announced. Code 2 is reserved. */
     CHANGED(3, FileFailure.CHECKSUM_MISMATCH, "the checksum does not match: its content changed while it was sent");
 
     private final int code;

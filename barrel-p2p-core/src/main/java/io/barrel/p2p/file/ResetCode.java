@@ -5,7 +5,7 @@ import io.barrel.p2p.stream.StreamException;
 
 /** The codes with which a receiver that fails resets the stream. Unlike an {@link FileResponse}, a reset reaches a sender that is still writing. */
 enum ResetCode {
-    /** All that release e3651f1 sends and expects. */
+    /** That of any stream whose handler throws. */
     UNSPECIFIED(
             PeerStream.FAILED, FileFailure.UNKNOWN, "its handler threw an exception, or it could not store the file"),
     HANDLER(2, FileFailure.HANDLER_FAILED, "its handler threw an exception"),
@@ -21,9 +21,8 @@ enum ResetCode {
         this.detail = detail;
     }
 
-    /** Resets the stream, with this code if the sender knows it. */
     void reset(PeerStream stream) {
-        stream.reset(FileHeader.knowsResetCodes(stream.context()) ? code : UNSPECIFIED.code);
+        stream.reset(code);
     }
 
     /** What the failure of its stream means for a file. */

@@ -331,14 +331,6 @@ public final class SchedulesClient implements Schedules, Capability {
             if (of instanceof ScheduleNotice.PlanRequested request) {
                 // If this is rejected, the plan is requested again later.
                 submitPlanning(() -> computePlan(request));
-            } else if (of instanceof ScheduleNotice.PauseLost lost) {
-                log.atWarn()
-                        .addKeyValue("job", lost.job())
-                        .log(
-                                "The job {} is no longer paused, though nobody resumed it: {} has written it without the pause,"
-                                        + " as nodes of the release e3651f1 do. Pause it again when no such node has the job",
-                                lost.job(),
-                                lost.writer());
             } else if (of instanceof ScheduleNotice.Retired) {
                 claims.complete(retired, null);
             } else {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Writes claims as values of a replica's entries, and reads them. Stateless; any thread. */
 final class ClaimCodec {
@@ -103,13 +102,12 @@ final class ClaimCodec {
     }
 
     /**
-     * Reads the scope in a value; null if a node of e3651f1 wrote it.
+     * Reads the scope in a value.
      *
      * @throws MalformedInputException if it is not valid
      */
-    static @Nullable Scope scope(ByteString value) {
-        ClaimProto.ClaimValue from = parse(value);
-        return from.hasScope() ? ScopeCodec.decode(from.getScope()) : null;
+    static Scope scope(ByteString value) {
+        return ScopeCodec.decode(parse(value).getScope());
     }
 
     private static ClaimProto.ClaimValue parse(ByteString value) {

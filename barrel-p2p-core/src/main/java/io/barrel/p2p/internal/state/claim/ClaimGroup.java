@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of all participants of a group, and who has which seat as a result. On the loop. */
@@ -31,12 +30,6 @@ final class ClaimGroup {
 
     /** Of all claims, those of the nodes that share the name with this one, even if they are gone. */
     private final Map<NodeId, ClaimEntry> shared = new TreeMap<>();
-
-    /**
-     * The last claims of nodes of e3651f1 that have withdrawn and still run. They read the group to decide whether to
-     * rejoin, so it must stay visible to them.
-     */
-    private final Map<NodeId, ClaimEntry> withdrawn = new HashMap<>();
 
     private final Map<NodeId, Claim> present = new TreeMap<>();
     private final Map<Integer, NodeId> successors = new HashMap<>();
@@ -71,9 +64,6 @@ final class ClaimGroup {
         ClaimEntry other = claims.get(entry.owner());
         if (other != null && isSameSubject(other, entry)) {
             claims.remove(entry.owner());
-            if (other.party().earlierRelease() && localScope.name().isPresent()) {
-                withdrawn.put(entry.owner(), other);
-            }
         }
     }
 
@@ -83,11 +73,6 @@ final class ClaimGroup {
         if (of != null) {
             claims.put(member, of);
         }
-    }
-
-    /** Whether a node of e3651f1 has withdrawn, and so a change of that member matters. */
-    boolean hasWithdrawn(NodeId member) {
-        return withdrawn.containsKey(member);
     }
 
     private static boolean isSameSubject(ClaimEntry claims, OwnedEntry entry) {
@@ -176,8 +161,7 @@ final class ClaimGroup {
         if (localScope.equals(Scope.NONE)) {
             return NameSharing.NONE;
         }
-        withdrawn.values().removeIf(of -> !isLive.test(of.entry()));
-        List<ScopedParticipant> parties = Stream.concat(claims.values().stream(), withdrawn.values().stream())
+        List<ScopedParticipant> parties = claims.values().stream()
                 .filter(of -> isLive.test(of.entry()))
                 .map(ClaimEntry::party)
                 .toList();

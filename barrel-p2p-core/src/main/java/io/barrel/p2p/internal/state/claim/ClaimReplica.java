@@ -20,6 +20,7 @@ import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -32,7 +33,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates who holds the seats of groups (docs/protocol.md, Claims). Each participant broadcasts which seats it
@@ -108,11 +108,11 @@ public final class ClaimReplica extends OwnedState {
         }
         ByteString value = forgotten ? null : entry.value();
         String name = GroupScopes.group(entry.name());
-        Scope sent = value == null ? null : ClaimCodec.scope(value);
+        Scope sent = value == null ? Scope.NONE : ClaimCodec.scope(value);
         if (value == null || GroupScopes.isCopy(entry.name(), sent)) {
             group(name).remove(entry);
         } else {
-            group(name).put(entry, ClaimCodec.decode(value), scopes.party(name, entry.owner(), sent, ports().self()));
+            group(name).put(entry, ClaimCodec.decode(value), new ScopedParticipant(entry.owner(), sent));
         }
         Set<String> of = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
         if (value != null) {
@@ -254,11 +254,6 @@ public final class ClaimReplica extends OwnedState {
         if (input instanceof StateInput.MemberChanged member) {
             startupGate.onMemberChanged(liveness(member.node()), now());
             reviewGroupsOf(member.node());
-            groups.forEach((name, group) -> {
-                if (group.hasWithdrawn(member.node())) {
-                    changed.add(name);
-                }
-            });
         } else if (input instanceof ReplicaInput.NeighborUp up) {
             startupGate.onNeighbourUp(up.peer(), completedSyncs(), now());
             changed.addAll(participations.keySet());
@@ -344,14 +339,6 @@ public final class ClaimReplica extends OwnedState {
             participations.remove(name);
         }
         String subject = scopes.subject(name);
-        publishIfChanged(subject, value);
-        if (!subject.equals(name) && hasCapacityFor(name)) {
-            // Nodes of e3651f1 see only this copy.
-            publishIfChanged(name, group.view().sharing().earlierRelease() ? value : null);
-        }
-    }
-
-    private void publishIfChanged(String subject, @Nullable ByteString value) {
         OwnedEntry published = entryOf(subject, ports().self());
         if (!Objects.equals(value, published == null ? null : published.value())) {
             publish(subject, value);

@@ -1,17 +1,10 @@
 package io.barrel.p2p.internal.state.claim;
 
-import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
-import io.barrel.p2p.internal.state.scope.NodeNames;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.scope.Scope;
-import io.barrel.p2p.wire.NodeId;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Applies the scope of a node to its groups (docs/protocol.md, Scopes). A claim with a scope has a subject that nodes of
- * e3651f1 take for another group. Immutable.
- */
+/** Applies the scope of a node to its groups (docs/protocol.md, Scopes). Immutable. */
 public final class GroupScopes {
 
     private static final String PREFIX = "scope:";
@@ -54,18 +47,8 @@ public final class GroupScopes {
                 : subject;
     }
 
-    /** Whether a claim is the copy that a node with a scope writes for nodes of e3651f1. */
-    static boolean isCopy(String subject, @Nullable Scope sent) {
-        return sent != null && sent.name().isPresent() && !subject.startsWith(PREFIX);
-    }
-
-    /**
-     * A participant with its scope.
-     *
-     * @param sent what its claim says; null if it is a node of e3651f1
-     */
-    ScopedParticipant party(String group, NodeId participant, @Nullable Scope sent, NodeId self) {
-        return new ScopedParticipant(
-                participant, sent != null ? sent : NodeNames.scopeOf(participant, self, scopeIn(group)), sent == null);
+    /** Whether a claim is the copy that a node of release 3 with a scope writes for those of release 2. */
+    static boolean isCopy(String subject, Scope sent) {
+        return sent.name().isPresent() && !subject.startsWith(PREFIX);
     }
 }

@@ -12,28 +12,25 @@ import java.util.TreeSet;
  * Which other scopes and applications share the name of a group with this node. Immutable.
  *
  * @param usedWithoutScope whether a node without a scope takes part, of whatever application
- * @param earlierRelease whether a node of e3651f1 shares the name with this node
  * @param conflicts the other applications that share it with this node, which takes part, because neither has a scope
  * @param unknown the nodes that share it with this one, which takes part and has a scope, because their application is
  *     not known
  */
-public record NameSharing(
-        boolean usedWithoutScope, boolean earlierRelease, Set<String> conflicts, Set<NodeId> unknown) {
+public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<NodeId> unknown) {
 
     /** That of a group without participants, and of any group on a node without scope and application. */
-    static final NameSharing NONE = new NameSharing(false, false, Set.of(), Set.of());
+    static final NameSharing NONE = new NameSharing(false, Set.of(), Set.of());
 
     /** The sharing of a group has changed. */
     public record Changed(String group, NameSharing sharing) implements StateNotice {}
 
     /** A participant of any scope that is present. */
-    record ScopedParticipant(NodeId node, Scope scope, boolean earlierRelease) {}
+    record ScopedParticipant(NodeId node, Scope scope) {}
 
     /** Computes it for a node with that scope. */
     static NameSharing of(NodeId self, Scope local, Collection<ScopedParticipant> parties, Set<Scope> scopes) {
         boolean participates = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;
-        boolean earlierRelease = false;
         Set<String> conflicts = new TreeSet<>();
         Set<NodeId> unknown = new TreeSet<>();
         for (ScopedParticipant party : parties) {
@@ -45,7 +42,6 @@ public record NameSharing(
             if (!shares(local, scope, scopes)) {
                 continue;
             }
-            earlierRelease |= party.earlierRelease();
             if (participates && local.name().isEmpty() && local.isOtherApplication(scope)) {
                 conflicts.add(scope.application().orElseThrow());
             } else if (participates
@@ -56,7 +52,6 @@ public record NameSharing(
         }
         return new NameSharing(
                 withoutScope,
-                earlierRelease,
                 Collections.unmodifiableSet(conflicts),
                 Collections.unmodifiableSet(unknown));
     }

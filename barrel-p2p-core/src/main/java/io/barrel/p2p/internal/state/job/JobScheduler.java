@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.state.job;
 
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
-import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
@@ -10,7 +9,6 @@ import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.claim.GroupNames;
-import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.task.AttemptFailover;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.LeaseWanted;
@@ -24,10 +22,8 @@ import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskRunner;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.Schedules;
-import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,9 +41,6 @@ public final class JobScheduler {
 
     /** How often a node on standby checks whether others still have the job. */
     private static final long CHECK_MILLIS = 1_000;
-
-    /** See {@link LocalJob#reassertUntil}. */
-    private static final long REASSERT_MILLIS = 60_000;
 
     private final StatePorts ports;
     private final ScheduleEntryTable table;
@@ -87,7 +80,7 @@ public final class JobScheduler {
                 claims.pauseDetector(),
                 runs,
                 deadlines,
-                new AttemptFailover(ports, claims, NAMES::group, outputs),
+                new AttemptFailover(ports, claims, NAMES::group),
                 this::requestPlan,
                 outputs);
         this.turnedOff = new DisabledJobs(ports, table, claims, deadlines);
@@ -159,9 +152,6 @@ public final class JobScheduler {
         }
         if (entry.step() == 0 && !entry.writer().equals(ports.self())) {
             replaced.put(entry.name(), before);
-        }
-        if (before.control().paused() && state.control().pauseChangedAt() == 0) {
-            outputs.accept(new StateOutput.Notify(new ScheduleNotice.PauseLost(entry.name(), entry.writer())));
         }
     }
 
@@ -291,16 +281,10 @@ public final class JobScheduler {
     }
 
     private void participate(LocalJob job) {
-        ScheduleEntry entry = table.entry(job.name);
         JobState state = table.state(job.name);
         boolean same = state == null || state.declaration().equals(job.declaration);
-        if (entry != null && !same && job.reconciled && now < job.reassertUntil && isOutdated(job, entry.writer())) {
-            job.reconciled = false;
-            job.reasserted = true;
-        }
         if (state != null && (!same || state.control().off()) && !job.reconciled) {
             if (table.isSynchronized()) {
-                job.reassertUntil = job.reasserted ? Long.MIN_VALUE : now + REASSERT_MILLIS;
                 redeclare(job, state, wall());
                 same = true;
             } else {
@@ -314,22 +298,6 @@ public final class JobScheduler {
         } else {
             standBy(job, state);
         }
-    }
-
-    /** A node of e3651f1 that has never had a peer answers the first other definition with its own. */
-    private boolean isOutdated(LocalJob job, NodeId writer) {
-        List<Participant> nodes = claims.group(NAMES.group(job.name)).participants();
-        return isStartedEarlier(writer)
-                && nodes.stream()
-                        .filter(other -> !other.node().equals(ports.self()))
-                        .allMatch(other -> other.node().equals(writer)
-                                ? AttemptFailover.isEarlierRelease(other)
-                                : !AttemptFailover.isEarlierRelease(other) || isStartedEarlier(other.node()));
-    }
-
-    private boolean isStartedEarlier(NodeId node) {
-        MemberLiveness liveness = ports.roster().apply(node);
-        return liveness != null && liveness.incarnation() < ports.incarnation();
     }
 
     /** Another node has written a later definition. The nodes that have it run the job, as long as there are any. */

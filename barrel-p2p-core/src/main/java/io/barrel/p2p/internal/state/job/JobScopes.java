@@ -115,20 +115,15 @@ public final class JobScopes {
      * @param has whether this node has the job
      */
     public void pushToOtherScopes(String job, boolean has, boolean isSynchronized) {
-        boolean copies = has && !prefix.isEmpty();
-        ReplicaEntry local = copies || others.containsKey(job) ? reads.apply(key(job)) : null;
+        ReplicaEntry local = others.containsKey(job) ? reads.apply(key(job)) : null;
         if (local == null) {
             return;
         }
         GroupView group = claims.group(JobScheduler.NAMES.group(job));
-        ByteString unscoped = ScheduleCodec.key(job);
-        if (copies && group.sharing().earlierRelease() && isLater(local, reads.apply(unscoped))) {
-            copy(local, unscoped);
-        }
         for (ReplicaEntry other : others(job)) {
             if (ports.self().equals(runner(other)) && !ports.self().equals(runner(local))) {
                 endRun(other, local);
-            } else if (copies && isSynchronized && isObsolete(job, other, local, group)) {
+            } else if (has && !prefix.isEmpty() && isSynchronized && isObsolete(job, other, local, group)) {
                 expire(job, local);
             }
         }

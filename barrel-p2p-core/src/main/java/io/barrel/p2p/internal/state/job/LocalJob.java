@@ -22,12 +22,6 @@ final class LocalJob extends LocalTask {
     @Nullable
     JobStandby standby;
 
-    /** Until when this node writes its definition once more if a node that was started earlier replaces it. */
-    long reassertUntil = Long.MIN_VALUE;
-
-    /** Whether it has done that. */
-    boolean reasserted;
-
     /** Whether it runs only under a lease. */
     boolean exclusive;
 

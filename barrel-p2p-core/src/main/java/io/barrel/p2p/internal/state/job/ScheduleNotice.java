@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.state.job;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.task.PreviousRecurrence;
 import io.barrel.p2p.internal.state.task.TickPlan;
-import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** A notice to the client about the jobs of this node. Times are in milliseconds since 1970. */
@@ -17,9 +16,6 @@ public sealed interface ScheduleNotice extends StateNotice {
      */
     record PlanRequested(
             String job, long after, long now, @Nullable PreviousRecurrence former) implements ScheduleNotice {}
-
-    /** A job is no longer paused, though nobody has resumed it. */
-    record PauseLost(String job, NodeId writer) implements ScheduleNotice {}
 
     /** No job is running on this node, and none will begin before the next start. */
     record Retired() implements ScheduleNotice {}

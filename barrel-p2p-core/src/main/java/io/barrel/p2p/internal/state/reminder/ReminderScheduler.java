@@ -141,9 +141,8 @@ public final class ReminderScheduler {
     }
 
     /** Applies the latest entry of a reminder. */
-    public void onEntry(ScheduleEntry received) {
-        ReminderTopic topic = topic(received.topic());
-        ScheduleEntry entry = withTimeoutOf(topic.entries().entry(received.name()), received);
+    public void onEntry(ScheduleEntry entry) {
+        ReminderTopic topic = topic(entry.topic());
         JobState before = topic.entries().update(entry);
         JobState state = entry.state();
         pending += pendingCount(state) - pendingCount(before);
@@ -171,27 +170,6 @@ public final class ReminderScheduler {
                     failure.attempt(),
                     failure.error().orElse("")));
         }
-    }
-
-    /** A node of e3651f1 drops the timeout when it writes progress. The next write of this node brings it back. */
-    private static ScheduleEntry withTimeoutOf(@Nullable ScheduleEntry held, ScheduleEntry entry) {
-        JobState before = held == null || held.revision() != entry.revision() ? null : held.state();
-        JobState state = entry.state();
-        if (before == null
-                || state == null
-                || pendingCount(state) == 0
-                || before.declaration().timeoutMillis() <= state.declaration().timeoutMillis()) {
-            return entry;
-        }
-        return new ScheduleEntry(
-                entry.topic(),
-                entry.name(),
-                entry.revision(),
-                entry.step(),
-                entry.writer(),
-                entry.forgottenFrom(),
-                entry.runs(),
-                state.with(state.declaration().withTimeout(before.declaration().timeoutMillis())));
     }
 
     /** 1 for a reminder that is pending or has failed, otherwise 0. */

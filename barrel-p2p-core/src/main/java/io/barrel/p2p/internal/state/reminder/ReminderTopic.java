@@ -142,7 +142,7 @@ public final class ReminderTopic {
                 claims.pauseDetector(),
                 runs,
                 deadlines,
-                new AttemptFailover(ports, claims, reminder -> NAMES.group(name), outputs),
+                new AttemptFailover(ports, claims, reminder -> NAMES.group(name)),
                 this::requestPlan,
                 outputs);
         loseSeats();

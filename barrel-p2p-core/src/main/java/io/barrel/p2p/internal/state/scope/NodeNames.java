@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Reads the application of a node of e3651f1 from its name, because that release does not send it. This works where nodes
- * are named after their application, as they are by default. Stateless; any thread.
+ * Reads the application of a node from its name, for members that do not publish it and for stored jobs of release 2.
+ * This works where nodes are named after their application, as they are by default. Stateless; any thread.
  */
 public final class NodeNames {
 
@@ -20,7 +20,7 @@ public final class NodeNames {
     private NodeNames() {}
 
     /**
-     * The scope of a node of e3651f1. Its application is unknown unless the name of this node shows that nodes are named
+     * The scope of another node. Its application is unknown unless the name of this node shows that nodes are named
      * after their application, and the other name is either the same or clearly different.
      *
      * @param local the scope of this node

@@ -1,29 +1,25 @@
 package io.barrel.p2p.internal.state.task;
 
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
-import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node for a retry: round-robin by name among the nodes that have the job or handle the topic. The
- * assignee needs no seat. The entry delays the seat holder a little longer, in a way that e3651f1 understands, so the
- * holder takes over if the assignee does not start. On the loop.
+ * assignee needs no seat. The entry delays the seat holder a little longer, so the holder takes over if the assignee
+ * does not start. On the loop.
  */
 public final class AttemptFailover {
 
     /**
-     * The priority with which this node takes part in groups of jobs and topics. It has no effect on their placement, and
-     * distinguishes this node from those of e3651f1, which have 0.
+     * The priority with which this node takes part in groups of jobs and topics. It has no effect on their placement,
+     * but release 3 assigns no attempt to a node with less, and refuses to pause its jobs.
      */
     public static final int PRIORITY = 1;
 
@@ -39,22 +35,19 @@ public final class AttemptFailover {
     private final StatePorts ports;
     private final ClaimView claims;
     private final UnaryOperator<String> groups;
-    private final Consumer<StateOutput> outputs;
 
     /**
      * Creates it.
      *
      * @param groups gives the group of a job or a reminder
      */
-    public AttemptFailover(
-            StatePorts ports, ClaimView claims, UnaryOperator<String> groups, Consumer<StateOutput> outputs) {
+    public AttemptFailover(StatePorts ports, ClaimView claims, UnaryOperator<String> groups) {
         this.ports = ports;
         this.claims = claims;
         this.groups = groups;
-        this.outputs = outputs;
     }
 
-    /** Whether a participant runs e3651f1. */
+    /** Whether a participant runs release 2, which ignores a pause. */
     public static boolean isEarlierRelease(Participant participant) {
         return participant.priority() < PRIORITY;
     }
@@ -63,8 +56,8 @@ public final class AttemptFailover {
         return claims.group(groups.apply(name)).participants();
     }
 
-    /** The first suitable participant after a node, wrapping around; null if there is no other. */
-    private @Nullable Participant successor(String name, NodeId node, Predicate<Participant> suitable) {
+    /** The first remote participant after a node, wrapping around; null if there is none. */
+    private @Nullable Participant successor(String name, NodeId node) {
         GroupView group = claims.group(groups.apply(name));
         Participant first = null;
         for (Participant other : group.participants()) {
@@ -72,7 +65,7 @@ public final class AttemptFailover {
                 // The lease of a topic does not follow a single attempt.
                 continue;
             }
-            if (other.eligible() && !other.node().equals(node) && !isSuspected(other) && suitable.test(other)) {
+            if (other.eligible() && !other.node().equals(node) && !isSuspected(other) && !other.node().equals(ports.self())) {
                 if (other.node().compareTo(node) > 0) {
                     return other;
                 }
@@ -89,33 +82,16 @@ public final class AttemptFailover {
 
     /** A run has ended on this node. If it has failed and is to be retried, the next node gets that attempt. */
     JobState afterLocalRun(String name, JobState ended) {
-        Participant next = ports.self().equals(ended.failedAt()) ? successor(name, ports.self(), any -> true) : null;
-        return next == null || isEarlierRelease(next) ? ended : assigned(ended, next.node(), ended.notBefore());
-    }
-
-    /** The state with the next attempt for this node, if the last one failed on a node of e3651f1; otherwise null. */
-    @Nullable
-    JobState adopted(String name, JobState state, long wall) {
-        NodeId failed = state.failedAt();
-        if (failed == null
-                || state.attempt().assignee() != null
-                || wall >= state.notBefore()
-                || participants(name).stream().noneMatch(of -> of.node().equals(failed) && isEarlierRelease(of))) {
-            return null;
-        }
-        Participant next = successor(name, failed, other -> !isEarlierRelease(other));
-        return next != null && next.node().equals(ports.self())
-                ? assigned(state, ports.self(), state.notBefore())
-                : null;
+        Participant next = ports.self().equals(ended.failedAt()) ? successor(name, ports.self()) : null;
+        return next == null ? ended : assigned(ended, next.node(), ended.notBefore());
     }
 
     /** This node cannot begin an attempt that is due. Returns the state with it for another; null if there is none. */
     @Nullable
     JobState reassigned(String name, JobState state, long wall) {
         NodeId currentAssignee = state.attempt().assignee();
-        Predicate<Participant> other = of -> !isEarlierRelease(of) && !of.node().equals(ports.self());
-        Participant next = currentAssignee == null ? null : successor(name, currentAssignee, other);
-        next = next == null ? successor(name, ports.self(), other) : next;
+        Participant next = currentAssignee == null ? null : successor(name, currentAssignee);
+        next = next == null ? successor(name, ports.self()) : next;
         return next == null ? null : assigned(state, next.node(), wall);
     }
 
@@ -146,26 +122,5 @@ public final class AttemptFailover {
         return wall - state.due() < JobState.MAX_RETRY_MILLIS
                 ? state.retried(wall + EXTENSION_MILLIS, state.attempt())
                 : null;
-    }
-
-    /**
-     * A node of e3651f1 acts only with the seat. So if it is next, this node releases its seats for a moment.
-     *
-     * @return whether it does
-     */
-    boolean yieldSeat(String name, JobState state, long wall) {
-        NodeId failed = state.failedAt();
-        if (failed == null
-                || state.attempt().assignee() != null
-                || wall - state.notBefore() >= WAIT_MILLIS
-                || participants(name).stream().noneMatch(of -> of.node().equals(failed) && !isEarlierRelease(of))) {
-            return false;
-        }
-        Participant next = successor(name, failed, any -> true);
-        if (next == null || !isEarlierRelease(next)) {
-            return false;
-        }
-        outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(groups.apply(name), WAIT_MILLIS)));
-        return true;
     }
 }

@@ -206,12 +206,8 @@ public final class TaskRunner {
             return;
         }
         long wall = wall();
-        JobState adopted = table.isSynchronized() ? failover.adopted(task.name, state, wall) : null;
-        if (adopted != null) {
-            table.update(task.name, adopted);
-        } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name) || !runs.isFitFor(task.name)) {
-            // It is up to the holder of the seat.
-        } else {
+        // Otherwise it is up to the holder of the seat.
+        if (failover.isAssignedHere(state, wall) && !runs.isBlocked(task.name) && runs.isFitFor(task.name)) {
             runAssigned(task, state, wall);
         }
     }
@@ -303,8 +299,6 @@ public final class TaskRunner {
         } else if (due > wall && isPlausible) {
             task.runsNext = !elsewhere;
             deadlines.add(task.name, now + Math.min(MAX_REVIEW_MILLIS, due - wall));
-        } else if (failover.yieldSeat(task.name, state, wall)) {
-            deadlines.add(task.name, now + JobState.FIRST_RETRY_MILLIS);
         } else {
             retry(task, state);
         }
