@@ -4,9 +4,13 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.path.Paths;
 import io.barrel.p2p.spring.boot.internal.endpoint.ConsoleAddresses;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.stream.Streams;
+import java.util.function.Supplier;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -44,8 +48,9 @@ public final class ContributorConfiguration {
 
     @Bean
     @MovedFrom("gossip.P2pGossipAutoConfiguration")
-    GossipContributor p2pGossipContributor(BarrelP2p node) {
-        return new GossipContributor(node);
+    @RegisterReflectionForBinding(GossipDescriptor.class)
+    EndpointContributor p2pGossipContributor(BarrelP2p node) {
+        return endpoint -> endpoint.section("gossip", () -> GossipDescriptor.of(node.gossip().status()));
     }
 
     @Bean
@@ -58,8 +63,13 @@ public final class ContributorConfiguration {
     @Bean
     @MovedFrom("replica.P2pReplicaAutoConfiguration")
     @Order(65)
-    SyncContributor p2pSyncContributor(BarrelP2p node) {
-        return new SyncContributor(node);
+    @RegisterReflectionForBinding(SyncDescriptor.class)
+    EndpointContributor p2pSyncContributor(BarrelP2p node) {
+        Supplier<SyncDescriptor> sync = () -> SyncDescriptor.of(node.synchronization().status());
+        return endpoint -> {
+            endpoint.line("sync", sync::get);
+            endpoint.section("sync", sync::get);
+        };
     }
 
     @Bean
@@ -72,15 +82,24 @@ public final class ContributorConfiguration {
     @Bean
     @MovedFrom("roster.P2pRosterAutoConfiguration")
     @Order(50)
-    RosterContributor p2pRosterContributor(BarrelP2p node, Environment environment) {
-        return new RosterContributor(node, new ConsoleAddresses(ConsoleAddresses.endpointPath(environment)));
+    @RegisterReflectionForBinding({MemberCounts.class, MembersDescriptor.class})
+    EndpointContributor p2pRosterContributor(BarrelP2p node, Environment environment) {
+        ConsoleAddresses consoles = new ConsoleAddresses(ConsoleAddresses.endpointPath(environment));
+        return endpoint -> {
+            endpoint.line("members", () -> MemberCounts.of(node.roster()));
+            endpoint.section("members", () -> MembersDescriptor.of(node.roster(), node.services(), consoles));
+        };
     }
 
     @Bean
     @MovedFrom("scope.P2pScopeAutoConfiguration")
     @Order(61)
-    ScopeContributor p2pScopeContributor(BarrelP2p node) {
-        return new ScopeContributor(node);
+    @RegisterReflectionForBinding(ScopeDescriptor.class)
+    EndpointContributor p2pScopeContributor(BarrelP2p node) {
+        return endpoint -> {
+            endpoint.line("scope", () -> ScopeDescriptor.of(node));
+            endpoint.section("scope", () -> ScopeDescriptor.of(node));
+        };
     }
 
     @Bean
@@ -107,15 +126,20 @@ public final class ContributorConfiguration {
     @Bean
     @MovedFrom("stream.P2pStreamAutoConfiguration")
     @Order(72)
-    StreamContributor p2pStreamContributor(Streams streams) {
-        return new StreamContributor(streams);
+    @RegisterReflectionForBinding(StreamsDescriptor.class)
+    EndpointContributor p2pStreamContributor(Streams streams) {
+        return endpoint -> endpoint.section("streams", () -> StreamsDescriptor.of(NodeCalls.await(streams.all())));
     }
 
     @Bean
     @MovedFrom("transport.P2pTransportAutoConfiguration")
     @Order(70)
-    ConnectionContributor p2pConnectionContributor(BarrelP2p node) {
-        return new ConnectionContributor(node);
+    @RegisterReflectionForBinding(ConnectionsDescriptor.class)
+    EndpointContributor p2pConnectionContributor(BarrelP2p node) {
+        return endpoint -> {
+            endpoint.line("connections", () -> node.connections().size());
+            endpoint.section("connections", () -> ConnectionsDescriptor.of(node.connections()));
+        };
     }
 
     @Bean
