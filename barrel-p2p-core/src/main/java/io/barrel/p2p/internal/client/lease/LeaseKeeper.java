@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.lease;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
@@ -171,7 +172,7 @@ public final class LeaseKeeper {
 
     private void retry(Runnable request) {
         after(backoffMillis, request);
-        backoffMillis = Math.min(2 * backoffMillis, durationMillis / 8);
+        backoffMillis = new Backoff(FIRST_BACKOFF_MILLIS, durationMillis / 8).after(backoffMillis);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage handles each outcome

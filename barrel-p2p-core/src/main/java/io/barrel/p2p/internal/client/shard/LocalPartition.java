@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client.shard;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.shard.ShardListenerInvoker.Method;
 import io.barrel.p2p.shard.ShardListener;
@@ -18,10 +19,8 @@ final class LocalPartition {
     /** How long a hand-over waits for {@code lost} to return. */
     static final long LOST_MILLIS = 1_000;
 
-    /** The backoff after {@code acquired} has failed; it doubles with each further failure. */
-    private static final long RETRY_MILLIS = 1_000;
-
-    private static final long MAX_RETRY_MILLIS = 30_000;
+    /** The backoff after {@code acquired} has failed. */
+    private static final Backoff RETRY = new Backoff(1_000, 30_000);
 
     private enum Phase {
         /** This node does not have it. */
@@ -201,7 +200,7 @@ final class LocalPartition {
                 phase = Phase.ACTIVE;
                 retryMillis = 0;
             } else if (phase == Phase.ACQUIRING) {
-                retryMillis = Math.min(MAX_RETRY_MILLIS, Math.max(RETRY_MILLIS, 2 * retryMillis));
+                retryMillis = RETRY.after(retryMillis);
                 claims.decline(group, partition, of, retryMillis);
                 lose();
             }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
+
 /**
  * Decides when to search for a contact (a seed node): at the start, with exponential backoff while there is no active
  * peer, and periodically while this node knows only its active peers. Without the latter, two of three nodes that
@@ -84,7 +86,7 @@ final class ContactSearch {
         if (joined && now >= nextUnknownContactAt) {
             long longest =
                     MAX_BACKOFF_HEAL_PERIODS * context.config().healPeriod().toMillis();
-            unknownContactBackoff = Math.min(2 * unknownContactBackoff, longest);
+            unknownContactBackoff = new Backoff(UNKNOWN_CONTACT_BACKOFF_MILLIS, longest).after(unknownContactBackoff);
             nextUnknownContactAt = now + context.jittered(unknownContactBackoff);
             context.effects().emit(new MembershipOutput.SeekUnknownContact());
         }
@@ -109,7 +111,7 @@ final class ContactSearch {
             nextAt = now + context.jittered(JOINED_INTERVAL_MILLIS);
             return;
         }
-        long exponential = Math.min(DEFAULT_MAX_BACKOFF_MILLIS, baseMillis() << Math.min(attempts, 20));
+        long exponential = new Backoff(baseMillis(), DEFAULT_MAX_BACKOFF_MILLIS).delay(attempts);
         long min = Math.max(baseMillis(), now - startedAt);
         nextAt = now + context.jittered(Math.min(MAX_BACKOFF_MILLIS * 4 / 5, Math.max(exponential, min)));
         attempts++;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -153,8 +154,7 @@ final class PassiveView {
     }
 
     private long backoff(int times, long max) {
-        long base = Math.min(max, config.baseBackoff().toMillis());
-        return Math.min(max, base << Math.min(times - 1, 20));
+        return new Backoff(config.baseBackoff().toMillis(), max).delay(times - 1);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -17,10 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reconciler {
 
-    /** After a failure it tries again after this time, which doubles up to the maximum. */
-    private static final long MIN_RETRY_MILLIS = 1_000;
-
-    private static final long MAX_RETRY_MILLIS = 8_000;
+    private static final Backoff RETRY = new Backoff(1_000, 8_000);
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -56,7 +54,7 @@ final class Reconciler {
     private long checkRequestedAt = NEVER;
 
     private long dueAt = NEVER;
-    private long retryMillis = MIN_RETRY_MILLIS;
+    private long retryMillis = RETRY.firstMillis();
 
     /** Whether it waits after a failure, which no request cuts short. */
     private boolean backingOff;
@@ -153,7 +151,7 @@ final class Reconciler {
         dueAt = NEVER;
         backingOff = false;
         if (!owner.mayReconcile()) {
-            schedule(MIN_RETRY_MILLIS, now);
+            schedule(RETRY.firstMillis(), now);
             return;
         }
         long sinceCheck = checkRequestedAt == NEVER ? NEVER : now - checkRequestedAt;
@@ -235,7 +233,7 @@ final class Reconciler {
     private void end(Attempt of, StoreCheckpoint checkpoint, long now) {
         attempt = null;
         hasReconciled = true;
-        retryMillis = MIN_RETRY_MILLIS;
+        retryMillis = RETRY.firstMillis();
         schedule(ports.reconcileMillis() + random.nextLong(ports.reconcileMillis() / 10 + 1), now);
         request(of.reconciliation().result(of.requestId, checkpoint));
     }
@@ -247,7 +245,7 @@ final class Reconciler {
         dueAt = NEVER;
         schedule(retryMillis, now);
         backingOff = true;
-        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+        retryMillis = RETRY.after(retryMillis);
     }
 
     private void request(SharedStoreOutput output) {

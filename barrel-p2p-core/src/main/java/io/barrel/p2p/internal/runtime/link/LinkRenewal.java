@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.link;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.LinkTable;
@@ -24,8 +25,7 @@ public final class LinkRenewal {
     /** About 24 minutes of trying. */
     static final int MAX_ROUNDS = 12;
 
-    private static final long INITIAL_BACKOFF = 1_000;
-    private static final long MAX_BACKOFF = 300_000;
+    private static final Backoff RETRY = new Backoff(1_000, 300_000);
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.links.LinkRenewal");
 
@@ -67,7 +67,7 @@ public final class LinkRenewal {
         }
         if (!link.dialled() && link.session().dialBack() && link.route().isEmpty()) {
             // When the other end has seen this link come up.
-            loop.schedule(() -> links.renew(link.peer()), INITIAL_BACKOFF);
+            loop.schedule(() -> links.renew(link.peer()), RETRY.firstMillis());
         }
     }
 
@@ -128,6 +128,6 @@ public final class LinkRenewal {
     }
 
     private void scheduleRetry() {
-        retryTask = loop.schedule(this::round, Math.min(INITIAL_BACKOFF << rounds, MAX_BACKOFF));
+        retryTask = loop.schedule(this::round, RETRY.delay(rounds));
     }
 }

@@ -1,16 +1,14 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The backoff during which this node takes no seat of a group, or not a certain seat. On the loop. */
 final class SeatBackoff {
 
-    /** How long a node takes no seat after a resource has refused it; twice as long after each further refusal. */
-    private static final long REFUSED_MILLIS = 60_000;
-
-    /** The longest such time. */
-    private static final long MAX_REFUSED_MILLIS = 600_000;
+    /** How long a node takes no seat after a resource has refused it. */
+    private static final Backoff REFUSED = new Backoff(60_000, 600_000);
 
     /** Backoffs of single seats end at multiples of this, so that many seats are retaken with one claim. */
     private static final long STEP_MILLIS = 250;
@@ -26,7 +24,7 @@ final class SeatBackoff {
 
     /** A resource has refused this node. */
     void onRefused(long now) {
-        refusedMillis = Math.min(MAX_REFUSED_MILLIS, refusedMillis == 0 ? REFUSED_MILLIS : refusedMillis * 2);
+        refusedMillis = REFUSED.after(refusedMillis);
         begin(refusedMillis, now);
     }
 

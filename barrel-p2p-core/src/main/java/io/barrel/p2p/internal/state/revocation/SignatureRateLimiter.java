@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.state.revocation;
 
+import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.wire.NodeId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class SignatureRateLimiter {
 
     private static final int MILLIS = 1_000;
 
-    private final Map<String, TokenBucket> buckets = new LinkedHashMap<>();
+    private final Map<String, TokenBucket> buckets = new LruMap<>(MAX_SENDERS);
 
     /** The tokens left in a bucket, in thousandths, at a point in time. */
     private record TokenBucket(long left, long at) {}
@@ -35,15 +35,12 @@ final class SignatureRateLimiter {
      */
     boolean tryAcquire(@Nullable NodeId sender, long now) {
         String name = sender == null ? "" : sender.value();
-        TokenBucket before = buckets.remove(name);
+        TokenBucket before = buckets.get(name);
         long left = before == null
                 ? (long) BURST * MILLIS
                 : Math.min((long) BURST * MILLIS, before.left() + (now - before.at()) * PER_SECOND);
         boolean granted = left >= MILLIS;
         buckets.put(name, new TokenBucket(granted ? left - MILLIS : left, now));
-        if (buckets.size() > MAX_SENDERS) {
-            buckets.remove(buckets.keySet().iterator().next());
-        }
         return granted;
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.task;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.wire.NodeId;
@@ -34,13 +35,10 @@ public record JobState(
     /** An occurrence is abandoned after this many nodes have died while they ran it: the job itself may be the cause. */
     static final int MAX_DEATHS = 3;
 
-    /** The backoff before the second attempt. It doubles with each further one. */
-    static final long FIRST_RETRY_MILLIS = 1_000;
-
     /** The longest time between two attempts. */
     static final long MAX_RETRY_MILLIS = 600_000;
 
-    private static final int MAX_DOUBLINGS = 20;
+    private static final Backoff RETRY = new Backoff(1_000, MAX_RETRY_MILLIS);
 
     /** A run is not reported before this time, however close its ticks are. */
     private static final long MIN_LIMIT_MILLIS = 5_000;
@@ -365,7 +363,7 @@ public record JobState(
                 withRetry(
                         Math.max(0, occurrence.attempt() - 1),
                         occurrence.deaths(),
-                        result.equals(RunResult.NOT_STARTED) ? now + FIRST_RETRY_MILLIS : now,
+                        result.equals(RunResult.NOT_STARTED) ? now + RETRY.firstMillis() : now,
                         last,
                         failure);
             case FAILED -> {
@@ -429,11 +427,10 @@ public record JobState(
 
     /** Later ticks wait for the retries. Unless all missed ticks run, the backoff is capped at the tick interval. */
     private long retryMillis() {
-        int doublings = Math.min(occurrence.attempt() - 1, MAX_DOUBLINGS);
-        long pause = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);
+        long pause = RETRY.delay(occurrence.attempt() - 1);
         long period = occurrence.following() - occurrence.scheduledFor();
         return period <= 0 || declaration.missed() == Missed.ALL
                 ? pause
-                : Math.min(pause, Math.max(period, FIRST_RETRY_MILLIS));
+                : Math.min(pause, Math.max(period, RETRY.firstMillis()));
     }
 }

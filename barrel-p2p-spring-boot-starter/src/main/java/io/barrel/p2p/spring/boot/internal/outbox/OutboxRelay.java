@@ -4,6 +4,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Applied;
@@ -43,7 +44,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private static final long DRAIN_PERIOD_MILLIS = 60_000;
 
     /** The pause after a drain that has left work. It doubles up to the period. */
-    private static final long FIRST_RETRY_MILLIS = 1_000;
+    private static final Backoff RETRY = new Backoff(1_000, DRAIN_PERIOD_MILLIS);
 
     /** How long a stop waits for the store, and then for the delete. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -72,7 +73,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private volatile boolean failing;
     private volatile int skipped;
     private volatile String skippedExample = "";
-    private volatile long retryMillis = FIRST_RETRY_MILLIS;
+    private volatile long retryMillis = RETRY.firstMillis();
     private volatile boolean running;
     private List<Subscription> subscriptions = List.of();
     private @Nullable Future<?> nextDrain;
@@ -147,7 +148,7 @@ public final class OutboxRelay implements SmartLifecycle {
 
     /** A transaction of this node may have committed rows, or may still do so. Any thread. */
     void onUnknownResult() {
-        drainWithin(FIRST_RETRY_MILLIS);
+        drainWithin(RETRY.firstMillis());
     }
 
     private void flushSoon() {
@@ -240,14 +241,14 @@ public final class OutboxRelay implements SmartLifecycle {
             retryDrain();
         } else {
             failing = false;
-            retryMillis = FIRST_RETRY_MILLIS;
+            retryMillis = RETRY.firstMillis();
             drainWithin(DRAIN_PERIOD_MILLIS);
         }
     }
 
     private void retryDrain() {
         long pause = retryMillis;
-        retryMillis = Math.min(2 * pause, DRAIN_PERIOD_MILLIS);
+        retryMillis = RETRY.after(pause);
         drainWithin(pause);
     }
 
