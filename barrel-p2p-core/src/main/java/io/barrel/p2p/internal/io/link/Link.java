@@ -105,13 +105,6 @@ public interface Link {
     /** Sends a keep-alive now. If the peer runs, its acknowledgement shows in {@link #silenceMillis}. */
     void ping();
 
-    /**
-     * Asks the peer to confirm that it has handled every frame sent before.
-     *
-     * @param confirmed run on the loop when it has; never if the link ends before
-     */
-    void confirm(Runnable confirmed);
-
     /** Statistics of this link. Any thread. */
     LinkStatistics statistics();
 

@@ -257,8 +257,8 @@ final class QuicLink implements Link, FrameReader.Receiver {
         }
     }
 
-    @Override
-    public void confirm(Runnable confirmed) {
+    /** Runs a task on the loop when the peer has handled every frame sent before; never if the link ends first. */
+    void confirm(Runnable confirmed) {
         if (state == State.UP) {
             confirmations.put(++lastConfirm, confirmed);
             sendControl(new LinkMessage.Confirm(lastConfirm));

@@ -177,11 +177,6 @@ public final class FakeLink implements Link {
     public void ping() {}
 
     @Override
-    public void confirm(Runnable confirmed) {
-        confirmed.run();
-    }
-
-    @Override
     public long pendingBytes() {
         return 0;
     }

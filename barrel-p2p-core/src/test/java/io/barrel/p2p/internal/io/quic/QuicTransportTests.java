@@ -132,7 +132,7 @@ class QuicTransportTests {
             List<Integer> handledBefore = new ArrayList<>();
             a.run(() -> {
                 link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.allocate(1)));
-                link.confirm(() -> {
+                ((QuicLink) link).confirm(() -> {
                     handledBefore.add(b.frames.size());
                     confirmed.countDown();
                 });

@@ -15,13 +15,10 @@ import io.barrel.p2p.transport.LinkStatistics;
 import io.barrel.p2p.wire.Assurance;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A link over a connection in memory, with the frames, goodbye, confirmations and keep-alives of a QUIC link. */
+/** A link over a connection in memory, with the frames, goodbye and keep-alives of a QUIC link. */
 final class MemoryLink implements Link {
 
     /** How long a goodbye waits for its acknowledgement, and an acknowledgement for the close it calls for. */
@@ -29,8 +26,6 @@ final class MemoryLink implements Link {
 
     private final MemoryConnection connection;
     private final AuthenticatedPeer peer;
-    private final Map<Long, Runnable> confirmations = new HashMap<>();
-    private long lastConfirm;
     private State state = State.UP;
     private CloseReason closeReason = CloseReason.NONE;
     private boolean reported;
@@ -219,14 +214,6 @@ final class MemoryLink implements Link {
         }
     }
 
-    @Override
-    public void confirm(Runnable confirmed) {
-        if (state == State.UP && !connection.hasEnded()) {
-            confirmations.put(++lastConfirm, confirmed);
-            connection.send(new MemoryMessage.Confirm(lastConfirm));
-        }
-    }
-
     void received(MemoryMessage message) {
         if (state == State.LEFT) {
             return;
@@ -242,11 +229,6 @@ final class MemoryLink implements Link {
             onGoodbye(goodbye.reason());
         } else if (message instanceof MemoryMessage.GoodbyeAck) {
             onGoodbyeAck();
-        } else if (message instanceof MemoryMessage.Confirm confirm) {
-            onConfirm(confirm.number());
-        } else if (message instanceof MemoryMessage.Confirmed confirmed) {
-            Runnable task = Objects.requireNonNullElse(confirmations.remove(confirmed.number()), () -> {});
-            task.run();
         } else if (message instanceof MemoryMessage.Authentication || message instanceof MemoryMessage.ControlStream) {
             // It was sent before the link was up, and is too late.
         } else {
@@ -273,12 +255,6 @@ final class MemoryLink implements Link {
         }
     }
 
-    private void onConfirm(long number) {
-        if (state == State.UP) {
-            connection.send(new MemoryMessage.Confirmed(number));
-        }
-    }
-
     private void closeLater(CloseReason reason, String detail) {
         connection.loop().schedule(() -> connection.close(reason, detail), GOODBYE_MILLIS);
     }
@@ -286,7 +262,6 @@ final class MemoryLink implements Link {
     /** The connection has ended. If this end sent GOODBYE, that is the reason, however the connection ended. */
     void ended(LinkEnd end) {
         unwatch();
-        confirmations.clear();
         report(state == State.LEAVING ? new LinkEnd(LinkEnd.By.US, closeReason) : end);
     }
 

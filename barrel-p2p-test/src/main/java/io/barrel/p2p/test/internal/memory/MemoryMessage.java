@@ -21,12 +21,6 @@ sealed interface MemoryMessage {
     /** The other side has received all frames, and sends no more either. */
     record GoodbyeAck() implements MemoryMessage {}
 
-    /** Answered by {@link Confirmed} with that number when everything before it was handled. */
-    record Confirm(long number) implements MemoryMessage {}
-
-    /** The answer to {@link Confirm}. */
-    record Confirmed(long number) implements MemoryMessage {}
-
     /** An estimate of its size in bytes: the payload and its headers. */
     default int size() {
         int overhead = 32;
