@@ -63,10 +63,8 @@ class MixedClusterTests {
 
     @ParameterizedTest(name = "volumes: {0}")
     @ValueSource(booleans = {true, false})
-    void rollingUpgradeUnderWritesLosesNothing(boolean volumes)
-            throws InterruptedException, ExecutionException {
-        List<StateNode> old =
-                Stream.of("a", "b", "c").map(this::startOld).toList();
+    void rollingUpgradeUnderWritesLosesNothing(boolean volumes) throws InterruptedException, ExecutionException {
+        List<StateNode> old = Stream.of("a", "b", "c").map(this::startOld).toList();
         awaitReady();
         TABLES.forEach(table -> writes.put(old.get(0), table, keys("key", 1_000), "before"));
         awaitAcknowledged();
@@ -200,7 +198,8 @@ class MixedClusterTests {
     private static void awaitWork(List<BooleanSupplier> candidates, List<String> runs) {
         int before = runs.size();
         await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
-            long leaders = candidates.stream().filter(BooleanSupplier::getAsBoolean).count();
+            long leaders =
+                    candidates.stream().filter(BooleanSupplier::getAsBoolean).count();
             assertThat(leaders).isLessThan(2);
             return leaders == 1 && runs.size() >= before + 3;
         });

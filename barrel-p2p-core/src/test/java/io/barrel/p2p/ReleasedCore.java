@@ -25,7 +25,8 @@ final class ReleasedCore extends URLClassLoader {
     /** Starts a {@link StateNodeProgram} without a scope, whose class is reloaded for the released core. */
     StateNode start(String name, Path directory, List<String> contacts, Clock clock) {
         try {
-            Constructor<?> constructor = loadClass(StateNodeProgram.class.getName()).getDeclaredConstructors()[0];
+            Constructor<?> constructor =
+                    loadClass(StateNodeProgram.class.getName()).getDeclaredConstructors()[0];
             constructor.setAccessible(true);
             return (StateNode) constructor.newInstance(name, directory, contacts, clock, false);
         } catch (ReflectiveOperationException e) {

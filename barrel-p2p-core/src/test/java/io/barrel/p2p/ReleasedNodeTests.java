@@ -66,8 +66,7 @@ class ReleasedNodeTests extends LocalNodesTest {
                     .havingCause()
                     .isInstanceOfSatisfying(
                             StreamException.class,
-                            failure -> assertThat(failure.failure())
-                                    .isEqualTo(StreamFailure.NO_HANDLER));
+                            failure -> assertThat(failure.failure()).isEqualTo(StreamFailure.NO_HANDLER));
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }

@@ -68,7 +68,9 @@ final class ServerSide {
         Delivery delivery = new Delivery(conversation, frame.number(), message, frame.messages(), frame.depth());
         if (conversation.session.tryReserve(delivery.memory())) {
             delivery.markReserved();
-        } else if (frame.depth() == 0 && conversation.receiveWindow.canDrop() && ports.canRetransmit(conversation.peer)) {
+        } else if (frame.depth() == 0
+                && conversation.receiveWindow.canDrop()
+                && ports.canRetransmit(conversation.peer)) {
             backpressure.drop(conversation, delivery.memory());
             return;
         } else {

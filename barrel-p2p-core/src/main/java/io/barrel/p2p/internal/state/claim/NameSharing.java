@@ -51,9 +51,7 @@ public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<N
             }
         }
         return new NameSharing(
-                withoutScope,
-                Collections.unmodifiableSet(conflicts),
-                Collections.unmodifiableSet(unknown));
+                withoutScope, Collections.unmodifiableSet(conflicts), Collections.unmodifiableSet(unknown));
     }
 
     /**

@@ -65,7 +65,10 @@ public final class AttemptFailover {
                 // The lease of a topic does not follow a single attempt.
                 continue;
             }
-            if (other.eligible() && !other.node().equals(node) && !isSuspected(other) && !other.node().equals(ports.self())) {
+            if (other.eligible()
+                    && !other.node().equals(node)
+                    && !isSuspected(other)
+                    && !other.node().equals(ports.self())) {
                 if (other.node().compareTo(node) > 0) {
                     return other;
                 }

@@ -50,7 +50,8 @@ public final class ContributorConfiguration {
     @MovedFrom("gossip.P2pGossipAutoConfiguration")
     @RegisterReflectionForBinding(GossipDescriptor.class)
     EndpointContributor p2pGossipContributor(BarrelP2p node) {
-        return endpoint -> endpoint.section("gossip", () -> GossipDescriptor.of(node.gossip().status()));
+        return endpoint -> endpoint.section(
+                "gossip", () -> GossipDescriptor.of(node.gossip().status()));
     }
 
     @Bean
@@ -65,7 +66,8 @@ public final class ContributorConfiguration {
     @Order(65)
     @RegisterReflectionForBinding(SyncDescriptor.class)
     EndpointContributor p2pSyncContributor(BarrelP2p node) {
-        Supplier<SyncDescriptor> sync = () -> SyncDescriptor.of(node.synchronization().status());
+        Supplier<SyncDescriptor> sync =
+                () -> SyncDescriptor.of(node.synchronization().status());
         return endpoint -> {
             endpoint.line("sync", sync::get);
             endpoint.section("sync", sync::get);
