@@ -12,6 +12,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.members;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
@@ -27,11 +28,19 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.barrel.p2p.internal.base.InternalApi;
+import java.io.File;
+import java.io.IOException;
 import java.io.ObjectInput;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The layers of ARCHITECTURE.md, and what keeps the API and the state machines clean. */
@@ -92,7 +101,7 @@ class ArchitectureTests {
                 @Override
                 public void check(JavaClass user, ConditionEvents events) {
                     for (JavaClass used : internalsUsedBy(user, new HashSet<>())) {
-                        if (!used.getPackageName().equals(user.getPackageName()) && layer(used) >= layer(user)) {
+                        if (!mayUse(user.getPackageName(), used.getPackageName())) {
                             events.add(SimpleConditionEvent.violated(user, user.getName() + " uses " + used.getName()));
                         }
                     }
@@ -117,8 +126,32 @@ class ArchitectureTests {
         return type.getName().startsWith(INTERNAL);
     }
 
-    private static int layer(JavaClass type) {
-        String name = type.getPackageName().substring(INTERNAL.length() + 1);
+    /** Imports for Javadoc and of constants leave no dependency in a class file, so this reads the sources. */
+    @Test
+    void importsPointDown() throws IOException {
+        Pattern reference = Pattern.compile("(" + Pattern.quote(INTERNAL) + "\\.(?!shaded)[a-z.]+)\\.[A-Z]");
+        Path sources = Path.of("src/main/java");
+        try (Stream<Path> files = Files.walk(sources.resolve(INTERNAL.replace('.', '/')))) {
+            List<String> upward = new ArrayList<>();
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                String user = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
+                reference
+                        .matcher(Files.readString(file))
+                        .results()
+                        .filter(used -> !mayUse(user, used.group(1)))
+                        .forEach(used -> upward.add(file + " refers to " + used.group(1)));
+            }
+            assertThat(upward).isEmpty();
+        }
+    }
+
+    private static boolean mayUse(String userPackage, String usedPackage) {
+        return usedPackage.equals(userPackage) || layer(usedPackage) < layer(userPackage);
+    }
+
+    private static int layer(String packageName) {
+        String name = packageName.substring(INTERNAL.length() + 1);
         for (int layer = 0; layer < LAYERS.size(); layer++) {
             if (LAYERS.get(layer).contains(name)) {
                 return layer;
@@ -126,6 +159,23 @@ class ArchitectureTests {
         }
         throw new AssertionError("The package " + name + " is in no layer: add it to LAYERS");
     }
+
+    /** Java 17 has no exhaustive switch over a sealed type. Of two cases, one may be the {@code else}. */
+    @ArchTest
+    static final ArchRule everyCaseHasABranch = classes()
+            .that()
+            .areRecords()
+            .and()
+            .implement(describe(
+                    "an internal sealed type with more than two cases",
+                    (JavaClass type) -> isInternal(type)
+                            && type.isSealed()
+                            && type.getSubclasses().size() > 2))
+            .should(ArchCondition.from(describe(
+                    "be tested by instanceof",
+                    (JavaClass type) ->
+                            !type.getInstanceofChecksWithTypeOfSelf().isEmpty())))
+            .because("a case without a branch fails only when it occurs");
 
     @ArchTest
     static final ArchRule apiExposesNoInternals = members()

@@ -1,11 +1,10 @@
 package io.barrel.p2p.internal.client;
 
-import io.barrel.p2p.internal.client.service.ServiceRegistryClient;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import io.barrel.p2p.wire.NodeId;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link ServiceRegistryClient} needs from a running node. Any thread. */
+/** What the service registry needs from a running node. Any thread. */
 public interface ServicePort extends StateGateway {
 
     /** The name of this node. */

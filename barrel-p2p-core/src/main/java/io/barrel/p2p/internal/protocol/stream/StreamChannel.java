@@ -1,13 +1,15 @@
 package io.barrel.p2p.internal.protocol.stream;
 
-import io.barrel.p2p.internal.client.stream.StreamsClient;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One end of a stream of a running node, as {@link StreamsClient} uses it. Any thread; every future completes, with {@link StreamException} if the stream has ended early. */
+/**
+ * One end of a stream of a running node. Any thread; every future completes, with {@link StreamException} if the stream
+ * has ended early.
+ */
 public interface StreamChannel {
 
     /** The peer has accepted the stream, with that receive window. */

@@ -1,12 +1,11 @@
 package io.barrel.p2p.internal.state.claim;
 
 import io.barrel.p2p.internal.base.clock.NodeClock;
-import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link Claims} need from a running node. Any thread. */
+/** What the clients of seats need from a running node. Any thread. */
 public interface ClaimPort extends StateGateway {
 
     /** The monotonic clock of the loop, in milliseconds. */

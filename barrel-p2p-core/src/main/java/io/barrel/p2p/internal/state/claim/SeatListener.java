@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.state.claim;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
-import io.barrel.p2p.internal.client.Claims;
 
 /**
  * Receives the seats of a group that this node gets and loses, in order. Called on the loop: must not block or run
@@ -16,7 +15,7 @@ public interface SeatListener {
     /** This node has a seat. */
     void onGranted(int seat, Fence fence);
 
-    /** Another node is to have a seat. The application finishes with it, then calls {@link Claims#released}. */
+    /** Another node is to have a seat. The application finishes with it, then reports it as released. */
     default void onReleasing(int seat, Fence fence) {}
 
     /** A seat that was to move stays on this node, unless the application releases it all the same. */
