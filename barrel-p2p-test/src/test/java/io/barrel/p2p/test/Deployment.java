@@ -4,10 +4,10 @@ import static io.barrel.p2p.test.NodeSelector.node;
 
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
-import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.test.Violation.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -452,14 +452,16 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     @Override
-    public void sync(int index, NodeOutput.SyncEvent output) {
-        if (output.output() instanceof SyncOutput.SetAside aside) {
-            DeployedNode node = nodes(any -> any.index == index).get(0);
-            addToTrace(node + " sets " + aside.entries().size() + " aside");
-            checker.setAside(node, aside.entries());
-        } else if (output.output() instanceof SyncOutput.Report report
-                && report.notice() instanceof SyncNotice.DroppedEarly) {
-            addToTrace("n" + index + " " + report.notice());
+    public void setAside(int index, List<ReplicaEntry> entries) {
+        DeployedNode node = nodes(any -> any.index == index).get(0);
+        addToTrace(node + " sets " + entries.size() + " aside");
+        checker.setAside(node, entries);
+    }
+
+    @Override
+    public void sync(int index, SyncNotice notice) {
+        if (notice instanceof SyncNotice.DroppedEarly) {
+            addToTrace("n" + index + " " + notice);
             checker.earlyDropReported();
         }
     }

@@ -1,10 +1,12 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
  * The disk of a simulated node. Changes are batched and written a little later; if the process ends before, they are
  * lost. Depending on the seed it is slow, or full for a while.
  */
-final class SimDisk {
+final class SimDisk implements StorageEffects {
 
     private static final int LINGER_MILLIS = 20;
     private static final int MAX_WRITE_MILLIS = 200;
@@ -76,27 +78,49 @@ final class SimDisk {
         return setAside;
     }
 
-    /** Applies the disk requests of a durable state. */
-    void apply(NodeOutput.SyncEvent of) {
-        if (of.output() instanceof SyncOutput.SetAside aside) {
-            setAside.addAll(aside.entries());
-        } else if (of.output() instanceof SyncOutput.AwaitDisk request) {
-            NodeInput answer = new NodeInput.OfSync(of.stateName(), new SyncInput.DiskFlushed(request, true));
-            int incarnation = node.incarnation();
-            stored(() -> network.after(
-                    0,
-                    () -> network.dispatch(node, () -> {
-                        if (node.isUp(incarnation)) {
-                            network.input(node, answer);
-                        }
-                    })));
-        } else if (of.output() instanceof SyncOutput.SaveReplaced) {
-            // A later change has ended the value, so its file excuses no loss.
-        } else if (of.output() instanceof SyncOutput.Report) {
-            // It is for the log.
-        } else {
-            throw new UnhandledCaseException(of.output());
-        }
+    @Override
+    public void setAside(String stateName, List<ReplicaEntry> entries) {
+        setAside.addAll(entries);
+        network.listener().setAside(node.index(), entries);
+    }
+
+    @Override
+    public void saveReplaced(String stateName, ReplicaEntry value) {
+        // A later change has ended the value, so its file excuses no loss.
+    }
+
+    @Override
+    public void awaitDisk(String stateName, SyncOutput.AwaitDisk request) {
+        NodeInput answer = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, true));
+        int incarnation = node.incarnation();
+        stored(() -> network.after(
+                0,
+                () -> network.dispatch(node, () -> {
+                    if (node.isUp(incarnation)) {
+                        network.input(node, answer);
+                    }
+                })));
+    }
+
+    @Override
+    public void onSyncNotice(String stateName, SyncNotice notice) {
+        network.listener().sync(node.index(), notice);
+    }
+
+    @Override
+    public void onHandedOver(NodeOutput.HandedOver result) {
+        network.onHandedOver(node);
+        network.listener().handedOver(node.index(), result);
+    }
+
+    @Override
+    public void applyToSharedStore(String stateName, SharedStoreOutput output) {
+        throw new IllegalStateException("simulated nodes have no shared store");
+    }
+
+    @Override
+    public void readDatabaseClock() {
+        throw new IllegalStateException("simulated nodes have no shared store");
     }
 
     /** The process ends normally, with one last attempt to write. */
@@ -106,7 +130,8 @@ final class SimDisk {
         }
     }
 
-    void enqueue(NodeOutput.Persist change) {
+    @Override
+    public void persist(NodeOutput.Persist change) {
         waiting.add(change);
         if (waiting.size() == 1) {
             writeAfter(LINGER_MILLIS + random.nextInt(MAX_WRITE_MILLIS));

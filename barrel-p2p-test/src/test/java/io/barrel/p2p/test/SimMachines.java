@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.node.NodeOverlay;
 import io.barrel.p2p.internal.node.NodePorts;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -18,16 +19,16 @@ import org.jspecify.annotations.Nullable;
 final class SimMachines {
 
     private final SimNetwork network;
-    private final SimOutputs outputs;
+    private final SimLinks links;
     private final HyParViewConfig config;
     private final @Nullable SimSettings settings;
     private Map<NodeId, ReplicaEntry> fullRoster = Map.of();
     private long dataBytes = Long.MAX_VALUE;
 
     /** Creates only HyParView if there are no settings for the other protocols. */
-    SimMachines(SimNetwork network, SimOutputs outputs, HyParViewConfig config, @Nullable SimSettings settings) {
+    SimMachines(SimNetwork network, SimLinks links, HyParViewConfig config, @Nullable SimSettings settings) {
         this.network = network;
-        this.outputs = outputs;
+        this.links = links;
         this.config = config;
         this.settings = settings;
     }
@@ -38,6 +39,7 @@ final class SimMachines {
 
     /** Gives a node the machine of a new incarnation, which remembers nothing. */
     void boot(SimNode node) {
+        SimDriver driver = new SimDriver(network, links, node);
         if (settings == null) {
             node.boot(new HyParView(
                     node.peer(),
@@ -45,13 +47,13 @@ final class SimMachines {
                     node.random(),
                     proximity(node),
                     banned -> false,
-                    outputs.effects(node).nested(output -> outputs.apply(node, output))));
+                    driver.nested(output -> NodeOverlay.apply(output, driver, network::count))));
         } else {
-            bootFullStack(node, settings);
+            bootFullStack(node, driver, settings);
         }
     }
 
-    private void bootFullStack(SimNode node, SimSettings fullStack) {
+    private void bootFullStack(SimNode node, SimDriver driver, SimSettings fullStack) {
         long newIncarnation = newIncarnation(node);
         NodePorts ports = new NodePorts(
                 proximity(node),
@@ -62,13 +64,12 @@ final class SimMachines {
                 node.random(),
                 node.protocolRandom(),
                 new NodeMemory(Long.MAX_VALUE, dataBytes));
-        NodeMachine machine =
-                new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, outputs.effects(node));
+        NodeMachine machine = new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, driver);
         if (fullStack.prefilledRosters()) {
             machine.roster().install(fullRoster(fullStack));
         }
         node.boot(machine, newIncarnation);
-        outputs.disk(node).restore();
+        network.disk(node).restore();
     }
 
     /** A new incarnation, as a data directory gives it: later than the last one, unless that is from the future. */

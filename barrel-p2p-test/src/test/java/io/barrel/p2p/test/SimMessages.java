@@ -1,5 +1,6 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.internal.node.MessageEffects;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
@@ -10,19 +11,16 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The applications of simulated nodes: they send messages, and have a handler for every address except one. It replies
+ * The application of a simulated node: it sends messages, and has a handler for every address except one. It replies
  * with the payload it gets.
  */
-final class SimMessages {
+record SimMessages(SimNetwork network, SimNode node) implements MessageEffects {
 
     /** An address without a handler. */
     static final String UNHANDLED = "unhandled";
 
     /** How long a handler takes, in milliseconds. */
     private static final long HANDLER_MILLIS = 1;
-
-    private final SimNetwork network;
-    private Listener listener = new Listener() {};
 
     /** Receives the results of messages. */
     interface Listener {
@@ -39,16 +37,8 @@ final class SimMessages {
                 int node, OutboundCall call, @Nullable ByteBuffer reply, @Nullable MessagingFailure failure) {}
     }
 
-    SimMessages(SimNetwork network) {
-        this.network = network;
-    }
-
-    void listen(Listener newListener) {
-        listener = newListener;
-    }
-
-    /** A node sends a message. */
-    void send(SimNode node, OutboundCall call) {
+    /** The node sends a message. */
+    void send(OutboundCall call) {
         int incarnation = node.incarnation();
         network.dispatch(node, () -> {
             if (node.isUp(incarnation)) {
@@ -57,36 +47,53 @@ final class SimMessages {
         });
     }
 
-    void apply(SimNode node, ExchangeOutput output) {
-        if (output instanceof ExchangeOutput.Deliver deliver) {
-            deliver(node, deliver.delivery());
-        } else if (output instanceof ExchangeOutput.Completed completed) {
-            listener.ended(node.index(), completed.call(), completed.reply(), null);
-        } else if (output instanceof ExchangeOutput.CallFailed failed) {
-            listener.ended(node.index(), failed.call(), null, failed.failure());
-        } else if (output instanceof ExchangeOutput.Dropped) {
-            // Real nodes report a problem; simulated ones have none.
-        } else {
-            throw new IllegalStateException("simulated handlers send no messages, but there is " + output);
-        }
+    @Override
+    public void onCompleted(OutboundCall call, ByteBuffer reply) {
+        network.messageListener().ended(node.index(), call, reply, null);
+    }
+
+    @Override
+    public void onCallFailed(ExchangeOutput.CallFailed failed) {
+        network.messageListener().ended(node.index(), failed.call(), null, failed.failure());
+    }
+
+    @Override
+    public void onDropped(Delivery delivery, MessagingFailure failure) {
+        // Simulated nodes report no problems.
+    }
+
+    @Override
+    public void deliverOutOfOrder(Delivery delivery, boolean first) {
+        throw new IllegalStateException("simulated handlers send no messages");
+    }
+
+    @Override
+    public void refuse(ExchangeOutput.Refuse refusal) {
+        throw new IllegalStateException("simulated handlers send no messages");
+    }
+
+    @Override
+    public void divide(OutboundCall batch, ByteBuffer payload) {
+        throw new IllegalStateException("simulated applications send no batches");
     }
 
     /** Each handler takes the same time, so the messages of one conversation are handled in order. */
-    private void deliver(SimNode node, Delivery delivery) {
+    @Override
+    public void deliver(Delivery delivery) {
         int incarnation = node.incarnation();
         network.after(
                 HANDLER_MILLIS,
                 () -> network.dispatch(node, () -> {
                     if (node.isUp(incarnation) && delivery.begin() == Delivery.BeginResult.NOW) {
-                        handle(node, delivery);
+                        handle(delivery);
                     }
                 }));
     }
 
-    private void handle(SimNode node, Delivery delivery) {
+    private void handle(Delivery delivery) {
         Message message = delivery.message();
         if (!delivery.isCancelled()) {
-            listener.handled(node.index(), message);
+            network.messageListener().handled(node.index(), message);
             if (message.wantsReply()) {
                 network.input(
                         node,

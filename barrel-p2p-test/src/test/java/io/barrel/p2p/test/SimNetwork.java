@@ -1,12 +1,13 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
@@ -19,13 +20,13 @@ import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +55,11 @@ final class SimNetwork {
     private final SimTraffic traffic = new SimTraffic();
     private final SimPaths paths;
     private final SimLinks links;
-    private final SimOutputs outputs;
     private final SimMachines machines;
+    private final Map<Integer, SimDisk> disks = new HashMap<>();
+    private final Map<DownReason, Integer> downs = new EnumMap<>(DownReason.class);
+    private SimProtocols.Listener listener = new SimProtocols.Listener() {};
+    private SimMessages.Listener messageListener = new SimMessages.Listener() {};
     private long now;
     private long skipped;
     private long handled;
@@ -67,8 +71,7 @@ final class SimNetwork {
         this.random = new SplittableRandom(seed);
         this.paths = new SimPaths(size, seed, times, random);
         this.links = new SimLinks(this, paths, times);
-        this.outputs = new SimOutputs(this, links);
-        this.machines = new SimMachines(this, outputs, config, settings);
+        this.machines = new SimMachines(this, links, config, settings);
         for (int i = 0; i < size; i++) {
             Peer peer = new Peer(NodeId.of("n" + i + "@sim"), new PeerAddress("sim", 1 + i % 65_535));
             SimNode node = new SimNode(i, peer, random.split());
@@ -100,18 +103,25 @@ final class SimNetwork {
     }
 
     /** Called for events, deliveries and refusals of nodes that run all protocols. */
-    void listen(BiConsumer<SimNode, ProtocolOutput> listener) {
-        outputs.listen(listener);
+    void listen(SimProtocols.Listener newListener) {
+        listener = newListener;
     }
 
-    /** Messages of applications. */
-    SimMessages messages() {
-        return outputs.messages();
+    void listen(SimMessages.Listener newListener) {
+        messageListener = newListener;
+    }
+
+    SimProtocols.Listener listener() {
+        return listener;
+    }
+
+    SimMessages.Listener messageListener() {
+        return messageListener;
     }
 
     /** The disk of a node, which outlives its processes. */
     SimDisk disk(SimNode node) {
-        return outputs.disk(node);
+        return disks.computeIfAbsent(node.index(), index -> new SimDisk(this, node));
     }
 
     /** The messages that nodes have sent. */
@@ -155,7 +165,13 @@ final class SimNetwork {
     }
 
     int downs(DownReason reason) {
-        return outputs.downs(reason);
+        return downs.getOrDefault(reason, 0);
+    }
+
+    void count(NodeEvent event) {
+        if (event instanceof PeerDown down) {
+            downs.merge(down.reason(), 1, Integer::sum);
+        }
     }
 
     /** Lets time pass. */

@@ -4,19 +4,18 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
-import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMap;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.ClaimView;
@@ -68,8 +67,11 @@ public final class SimProtocols {
         /** A replicated state has answered a command of the application. */
         default void answered(int node, StateCommand command, CommandResult answer) {}
 
-        /** A durable state has issued a disk request, or has something to report. */
-        default void sync(int node, NodeOutput.SyncEvent output) {}
+        /** A durable state has set entries aside. */
+        default void setAside(int node, List<ReplicaEntry> entries) {}
+
+        /** A durable state has something to report. */
+        default void sync(int node, SyncNotice notice) {}
 
         /** The hand-over of a node that stops has ended. */
         default void handedOver(int node, NodeOutput.HandedOver result) {}
@@ -100,31 +102,7 @@ public final class SimProtocols {
 
     /** Replaces the listener for the outputs of nodes. */
     public void listen(Listener listener) {
-        network.listen((node, output) -> {
-            if (output instanceof GossipOutput.Deliver deliver) {
-                listener.delivered(node.index(), deliver.broadcast(), network.hops());
-            } else if (output instanceof NodeOutput.Emit emit) {
-                listener.event(node.index(), emit.event());
-            } else if (output instanceof NodeOutput.Refused refused) {
-                listener.refused(node.index(), refused);
-            } else if (output instanceof StateOutput.Notify notify) {
-                listener.notified(node.index(), notify.notice());
-            } else if (output instanceof NodeOutput.SyncEvent of) {
-                listener.sync(node.index(), of);
-            } else if (output instanceof NodeOutput.HandedOver result) {
-                listener.handedOver(node.index(), result);
-            } else if (output instanceof NodeOutput.ClockSkewReported of) {
-                listener.clocks(node.index(), of.report());
-            } else if (output instanceof StateOutput.CommandCompleted answered) {
-                listener.answered(node.index(), answered.command(), answered.result());
-            } else if (output instanceof GossipOutput.Forward || output instanceof GossipOutput.Evicted) {
-                // Real nodes send requests and report problems, outside their state machines.
-            } else if (output instanceof NodeOutput.Violated || output instanceof NodeOutput.Dropped) {
-                // No listener needs the other outputs.
-            } else {
-                throw new UnhandledCaseException(output);
-            }
-        });
+        network.listen(listener);
     }
 
     /** A node publishes a broadcast. */
@@ -137,12 +115,12 @@ public final class SimProtocols {
 
     /** Replaces the listener for the results of messages. */
     void listen(SimMessages.Listener listener) {
-        network.messages().listen(listener);
+        network.listen(listener);
     }
 
     /** The application of a node sends a message. */
     void send(int node, OutboundCall call) {
-        network.messages().send(network.node(node), call);
+        new SimMessages(network, network.node(node)).send(call);
     }
 
     /** How often a node was started. */

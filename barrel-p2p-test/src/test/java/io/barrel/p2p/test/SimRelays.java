@@ -3,7 +3,6 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.relay.RelayOutput;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -43,22 +42,18 @@ final class SimRelays {
     }
 
     /** A node needs a link over others. */
-    void connect(SimNode node, RelayOutput.ConnectOver connect) {
-        NodeId peer = connect.peer().node();
+    void connect(SimNode node, NodeId peer, Route route) {
         SimNode to = network.find(peer);
         int incarnation = node.incarnation();
-        long due = to == null ? 0 : 3L * connect.route().nodes().size() * paths.delay(node, to);
+        long due = to == null ? 0 : 3L * route.nodes().size() * paths.delay(node, to);
         network.after(
                 due,
                 () -> network.dispatch(node, () -> {
                     if (!node.isUp(incarnation)) {
                         return;
                     }
-                    if (to != null
-                            && node.link(peer) == null
-                            && isUsable(connect.route())
-                            && !links.refuses(node, to)) {
-                        establish(node, to, connect.route());
+                    if (to != null && node.link(peer) == null && isUsable(route) && !links.refuses(node, to)) {
+                        establish(node, to, route);
                     }
                     if (to != null && node.link(peer) != null) {
                         network.linked(node, to);

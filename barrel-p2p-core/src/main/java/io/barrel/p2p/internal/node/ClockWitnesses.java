@@ -59,7 +59,7 @@ final class ClockWitnesses implements NodeClock.Witnesses {
                 .sorted()
                 .forEach(peer -> context.effects.send(peer, new ReplicaFrame(NodeRoster.ROSTER, REQUEST, wallMillis)));
         if (hasDatabase) {
-            context.effects.emit(new NodeOutput.ReadDatabaseClock());
+            context.effects.storage().readDatabaseClock();
         }
     }
 }

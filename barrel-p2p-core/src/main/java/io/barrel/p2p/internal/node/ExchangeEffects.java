@@ -1,9 +1,7 @@
 package io.barrel.p2p.internal.node;
 
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
-import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeTimer;
@@ -16,7 +14,7 @@ import java.util.function.Consumer;
 final class ExchangeEffects implements Effects<MessageFrame, ExchangeTimer, ExchangeOutput> {
 
     private final NodeId self;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> node;
+    private final NodeEffects node;
     private final RelayedCastLimiter casts;
     private final Consumer<NodeId> connector;
     private final Consumer<ExchangeInput> loopback;
@@ -29,7 +27,7 @@ final class ExchangeEffects implements Effects<MessageFrame, ExchangeTimer, Exch
      */
     ExchangeEffects(
             NodeId self,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> node,
+            NodeEffects node,
             RelayedCastLimiter casts,
             Consumer<NodeId> connector,
             Consumer<ExchangeInput> loopback) {
@@ -71,18 +69,28 @@ final class ExchangeEffects implements Effects<MessageFrame, ExchangeTimer, Exch
 
     @Override
     public void emit(ExchangeOutput output) {
-        if (output instanceof ExchangeOutput.Completed completed) {
+        if (output instanceof ExchangeOutput.Deliver deliver) {
+            node.messages().deliver(deliver.delivery());
+        } else if (output instanceof ExchangeOutput.Completed completed) {
             casts.release(completed.call());
-            node.emit(output);
+            node.messages().onCompleted(completed.call(), completed.reply());
         } else if (output instanceof ExchangeOutput.CallFailed failed) {
             casts.release(failed.call());
-            node.emit(output);
+            node.messages().onCallFailed(failed);
+        } else if (output instanceof ExchangeOutput.Divide divide) {
+            node.messages().divide(divide.run(), divide.payload());
+        } else if (output instanceof ExchangeOutput.DeliverOutOfOrder deliver) {
+            node.messages().deliverOutOfOrder(deliver.delivery(), deliver.first());
+        } else if (output instanceof ExchangeOutput.Refuse refusal) {
+            node.messages().refuse(refusal);
+        } else if (output instanceof ExchangeOutput.Dropped dropped) {
+            node.messages().onDropped(dropped.delivery(), dropped.failure());
         } else if (output instanceof ExchangeOutput.LinkNeeded needed) {
             connector.accept(needed.peer());
         } else if (output instanceof ExchangeOutput.Violated violated) {
-            node.emit(new NodeOutput.Violated(violated.peer(), violated.detail()));
+            node.onViolation(violated.peer(), violated.detail());
         } else {
-            node.emit(output);
+            throw new UnhandledCaseException(output);
         }
     }
 }

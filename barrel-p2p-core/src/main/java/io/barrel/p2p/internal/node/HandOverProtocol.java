@@ -1,10 +1,6 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.internal.node.NodeOutput.HandedOver.Outcome;
-import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
-import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.roster.Member;
@@ -50,7 +46,7 @@ final class HandOverProtocol {
     private final NodeId self;
     private final ReplicatedStates states;
     private final NodeLinks links;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
+    private final NodeEffects effects;
 
     /** The members that may take the entries, in the order in which they are asked. */
     private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
@@ -81,11 +77,7 @@ final class HandOverProtocol {
 
     private int searches;
 
-    HandOverProtocol(
-            NodeId self,
-            ReplicatedStates states,
-            NodeLinks links,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
+    HandOverProtocol(NodeId self, ReplicatedStates states, NodeLinks links, NodeEffects effects) {
         this.self = self;
         this.states = states;
         this.links = links;
@@ -242,7 +234,7 @@ final class HandOverProtocol {
         } else if (searchUntil == 0) {
             searches++;
             searchUntil = now + CONTACT_TIMEOUT_MILLIS;
-            effects.emit(new NodeOutput.FindContact(List.copyOf(declined.values())));
+            effects.findContact(List.copyOf(declined.values()));
         }
     }
 
@@ -281,6 +273,6 @@ final class HandOverProtocol {
     private void end(Outcome outcome, @Nullable NodeId receiver) {
         active = false;
         effects.cancel(new NodeTimer.HandOver());
-        effects.emit(new NodeOutput.HandedOver(outcome, receiver, new TreeMap<>(lacking)));
+        effects.storage().onHandedOver(new NodeOutput.HandedOver(outcome, receiver, new TreeMap<>(lacking)));
     }
 }

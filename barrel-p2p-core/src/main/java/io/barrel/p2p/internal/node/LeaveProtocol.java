@@ -1,10 +1,6 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
-import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
@@ -63,7 +59,7 @@ final class LeaveProtocol {
     private final Plumtree gossip;
     private final RosterReplica roster;
     private final RandomGenerator random;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
+    private final NodeEffects effects;
 
     /** Neighbours, and members that were dialled. */
     private final Set<NodeId> tried = new HashSet<>();
@@ -100,11 +96,7 @@ final class LeaveProtocol {
     /** A probe, which is sent over an edge that does not exist. */
     private record PendingProbe(long edge, long sentAt, boolean toNeighbour) {}
 
-    LeaveProtocol(
-            Plumtree gossip,
-            RosterReplica roster,
-            RandomGenerator random,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
+    LeaveProtocol(Plumtree gossip, RosterReplica roster, RandomGenerator random, NodeEffects effects) {
         this.gossip = gossip;
         this.roster = roster;
         this.random = random;
@@ -132,7 +124,7 @@ final class LeaveProtocol {
     /** Leaving was requested again. */
     void onLeaveRepeated() {
         if (!active || released) {
-            effects.emit(new NodeOutput.LeaveCompleted());
+            effects.onLeaveCompleted();
         }
     }
 
@@ -248,7 +240,7 @@ final class LeaveProtocol {
                     || (confirmations > 0 && !neighbourStays)) {
                 gossip.handle(new GossipInput.LeaveUnconfirmed(), now);
             }
-            effects.emit(new NodeOutput.LeaveCompleted());
+            effects.onLeaveCompleted();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.node;
 
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
@@ -120,11 +121,11 @@ final class NodeExchange {
         if (call.wantsReply() || call.messageCount() > 1 || !relays.isRelayed(call.to()) || casts.tryAcquire(call)) {
             return true;
         }
-        context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.CAST));
-        context.effects.emit(new ExchangeOutput.CallFailed(
-                call,
-                MessagingFailure.OVERLOADED,
-                maxCasts + " messages are already being relayed to it through other nodes"));
+        context.effects.onDropped(NodeEffects.Dropped.CAST);
+        String detail = maxCasts + " messages are already being relayed to it through other nodes";
+        context.effects
+                .messages()
+                .onCallFailed(new ExchangeOutput.CallFailed(call, MessagingFailure.OVERLOADED, detail));
         return false;
     }
 
@@ -133,7 +134,7 @@ final class NodeExchange {
         try {
             relays.onReceived(from, message, context.now);
         } catch (MalformedInputException e) {
-            context.effects.emit(new NodeOutput.Violated(from, String.valueOf(e.getMessage())));
+            context.effects.onViolation(from, String.valueOf(e.getMessage()));
         }
     }
 
@@ -201,17 +202,25 @@ final class NodeExchange {
     }
 
     private void apply(RelayOutput output) {
-        if (output instanceof RelayOutput.Unreachable unreachable) {
+        if (output instanceof RelayOutput.Arrived arrived) {
+            context.effects.onRelayedPacket(arrived.back(), arrived.packet());
+        } else if (output instanceof RelayOutput.ConnectOver connect) {
+            context.effects.connectOver(connect.peer(), connect.route(), connect.failure());
+        } else if (output instanceof RelayOutput.Renew renew) {
+            context.effects.renew(renew.node());
+        } else if (output instanceof RelayOutput.Abandon abandon) {
+            context.effects.abandon(abandon.route());
+        } else if (output instanceof RelayOutput.Unreachable unreachable) {
             failConnect(
                     unreachable.node(),
                     MessagingFailure.UNREACHABLE,
                     "the node cannot be reached: " + unreachable.detail());
         } else if (output instanceof RelayOutput.RequestDropped) {
-            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.ROUTE_REQUEST));
+            context.effects.onDropped(NodeEffects.Dropped.ROUTE_REQUEST);
         } else if (output instanceof RelayOutput.PacketDropped) {
-            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.PACKET));
+            context.effects.onDropped(NodeEffects.Dropped.PACKET);
         } else {
-            context.effects.emit(output);
+            throw new UnhandledCaseException(output);
         }
     }
 

@@ -5,12 +5,14 @@ import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -49,7 +51,7 @@ final class NodeGossip {
                 peer -> context.ports.links().isCapable(peer, Plumtree.CAPABILITY),
                 context.effects.nested(this::frame, timer -> timer, this::apply));
         this.origins =
-                new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::emit);
+                new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::onRefused);
     }
 
     Plumtree tree() {
@@ -100,13 +102,20 @@ final class NodeGossip {
     }
 
     private void apply(GossipOutput output) {
-        if (!(output instanceof GossipOutput.Deliver deliver)) {
-            context.effects.emit(output);
-            return;
+        if (output instanceof GossipOutput.Deliver deliver) {
+            deliver(deliver.id(), deliver.broadcast());
+        } else if (output instanceof GossipOutput.Forward forward) {
+            context.effects.forward(forward.pushes());
+        } else if (output instanceof GossipOutput.Evicted evicted) {
+            context.effects.onBroadcastEvicted(evicted.peer());
+        } else {
+            throw new UnhandledCaseException(output);
         }
-        Broadcast broadcast = deliver.broadcast();
+    }
+
+    private void deliver(MessageId id, Broadcast broadcast) {
         if (!broadcast.topic().startsWith(Gossip.RESERVED_PREFIX)) {
-            context.effects.emit(deliver);
+            context.effects.deliver(id, broadcast);
         } else if (!broadcast.origin().equals(self)) {
             context.steps.add(() -> internalBroadcasts.accept(broadcast));
         }

@@ -9,9 +9,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
-import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -86,8 +84,8 @@ public sealed interface NodeInput extends ProtocolInput {
     record Forward(NodeId from, GossipMessage.Push push) implements NodeInput {}
 
     /**
-     * Commands for the replicated states of this node. Each leads to one {@link StateOutput.CommandCompleted}, before the call
-     * returns. What a state writes for several is broadcast together.
+     * Commands for the replicated states of this node. Each leads to one {@link NodeEffects#onCommandCompleted}, before
+     * the call returns. What a state writes for several is broadcast together.
      */
     record Execute(List<StateCommand> commands) implements NodeInput {
 
@@ -111,17 +109,17 @@ public sealed interface NodeInput extends ProtocolInput {
 
     /**
      * This node has left and is about to end: it takes no more writes, and hands its durable states over. Leads to one
-     * {@link NodeOutput.HandedOver}.
+     * {@link StorageEffects#onHandedOver}.
      */
     record HandOver(long timeoutMillis) implements NodeInput {}
 
-    /** Answers {@link NodeOutput.FindContact}: a contact that is linked now, or null if none answered. */
+    /** Answers {@link NodeEffects#findContact}: a contact that is linked now, or null if none answered. */
     record ContactFound(@Nullable Peer contact) implements NodeInput {}
 
     /** An operator lifted the revocations of a node. */
     record RevocationLifted(NodeId node) implements NodeInput {}
 
-    /** A {@link RosterOutput.Probe} ended. If it reached the node, {@link Linked} came before. */
+    /** A {@link NodeEffects#probe} ended. If it reached the node, {@link Linked} came before. */
     record ProbeEnded(NodeId peer, boolean reached) implements NodeInput {}
 
     /**

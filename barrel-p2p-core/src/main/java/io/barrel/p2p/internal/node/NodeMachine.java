@@ -10,10 +10,8 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
-import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
@@ -62,7 +60,7 @@ import java.util.Optional;
 public final class NodeMachine {
 
     private final NodeId self;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
+    private final NodeEffects effects;
     private final NodeOverlay overlay;
     private final NodeGossip gossip;
     private final NodeTime time;
@@ -85,15 +83,14 @@ public final class NodeMachine {
      * @param ports what the machines need to know of their surroundings
      * @param effects through which it acts
      */
-    public NodeMachine(
-            NodeSettings settings, NodePorts ports, Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
+    public NodeMachine(NodeSettings settings, NodePorts ports, NodeEffects effects) {
         this.self = settings.self().node();
         this.effects = effects;
         this.context = new MachineContext(settings, ports, effects);
         this.steps = context.steps;
         this.overlay = new NodeOverlay(context, this::onEvent);
         this.gossip = new NodeGossip(context, overlay.membership(), this::onInternalBroadcast);
-        this.time = new NodeTime(settings, ports, effects::emit);
+        this.time = new NodeTime(settings, ports, effects);
         this.roster = new NodeRoster(context, time, gossip::publish, this::apply);
         this.leaveProtocol = new LeaveProtocol(gossip.tree(), roster.roster(), ports.random(), effects);
         this.states = new ReplicatedStates(
@@ -361,7 +358,7 @@ public final class NodeMachine {
                 states.onBroadcast(broadcast, context.now);
             }
         } catch (MalformedInputException e) {
-            effects.emit(new NodeOutput.Refused(
+            effects.onRefused(new NodeOutput.Refused(
                     broadcast.origin(),
                     "a broadcast to " + broadcast.topic() + ": " + e.getMessage(),
                     Refusal.MALFORMED));
@@ -379,11 +376,11 @@ public final class NodeMachine {
             overlay.enqueue(refused);
             states.enqueue(new StateInput.MemberChanged(node), context.now);
         }
-        effects.emit(new NodeOutput.Revoked(node));
+        effects.onRevoked(node);
     }
 
     private void onEvent(NodeEvent event) {
-        effects.emit(new NodeOutput.Emit(event));
+        effects.publish(event);
         if (event instanceof PeerUp up) {
             links.onNeighborUp(up);
         } else if (event instanceof PeerDown down) {
@@ -406,7 +403,7 @@ public final class NodeMachine {
             states.enqueue(new StateInput.KeepTombstones(keep.keep()), context.now);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             time.adopt(adopt.incarnation());
-            effects.emit(adopt);
+            effects.adoptIncarnation(adopt.incarnation());
             states.enqueue(new StateInput.IncarnationChanged(adopt.incarnation(), false), context.now);
         } else {
             throw new UnhandledCaseException(output);
@@ -422,7 +419,7 @@ public final class NodeMachine {
             if (emit.event() instanceof NodeRevoked revoked) {
                 onRevoked(revoked.node());
             }
-            effects.emit(new NodeOutput.Emit(emit.event()));
+            effects.publish(emit.event());
         } else if (output instanceof StateOutput.LaterIncarnationSeen known) {
             roster.enqueue(new RosterInput.HigherIncarnationSeen(known.incarnation()));
         } else {
@@ -431,7 +428,7 @@ public final class NodeMachine {
     }
 
     private void onMemberEvent(NodeEvent event) {
-        effects.emit(new NodeOutput.Emit(event));
+        effects.publish(event);
         gossip.onMemberEvent(event);
         if (event instanceof MemberDown down && down.left()) {
             overlay.enqueue(new MembershipInput.Left(down.node()));

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
@@ -10,11 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Connects the overlay with the other protocols of a node. */
-final class NodeOverlay {
+public final class NodeOverlay {
 
     private final MachineContext context;
     private final HyParView membership;
-    private final Consumer<P2pEvent> events;
 
     /**
      * An overlay that is not joined.
@@ -23,14 +23,13 @@ final class NodeOverlay {
      */
     NodeOverlay(MachineContext context, Consumer<P2pEvent> events) {
         this.context = context;
-        this.events = events;
         this.membership = new HyParView(
                 context.settings.self(),
                 context.settings.membership(),
                 context.ports.membershipRandom(),
                 context.ports.proximity(),
                 context.ports.revocations()::isNodeRevoked,
-                context.effects.nested(this::apply));
+                context.effects.nested(output -> apply(output, context.effects, events)));
     }
 
     HyParView membership() {
@@ -51,11 +50,16 @@ final class NodeOverlay {
         context.steps.add(() -> handle(input));
     }
 
-    private void apply(MembershipOutput output) {
+    /** Passes an output to the driver, or to {@code events}. Public for simulations of the overlay alone. */
+    public static void apply(MembershipOutput output, NodeEffects effects, Consumer<P2pEvent> events) {
         if (output instanceof MembershipOutput.Emit emit) {
             events.accept(emit.event());
+        } else if (output instanceof MembershipOutput.SeekContact) {
+            effects.seekContact();
+        } else if (output instanceof MembershipOutput.SeekUnknownContact) {
+            effects.seekUnknownContact();
         } else {
-            context.effects.emit(output);
+            throw new UnhandledCaseException(output);
         }
     }
 }

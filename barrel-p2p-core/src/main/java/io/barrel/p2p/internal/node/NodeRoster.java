@@ -79,10 +79,12 @@ final class NodeRoster {
     private void apply(RosterOutput output) {
         if (output instanceof RosterOutput.Broadcast broadcast) {
             publish.accept(ROSTER, RosterCodec.encode(broadcast.broadcast()));
-        } else if (output instanceof RosterOutput.Probe || output instanceof RosterOutput.Ping) {
-            context.effects.emit(output);
+        } else if (output instanceof RosterOutput.Probe probe) {
+            context.effects.probe(probe.peer(), probe.keepLink());
+        } else if (output instanceof RosterOutput.Ping ping) {
+            context.effects.ping(ping.node());
         } else if (output instanceof RosterOutput.Refused refused) {
-            context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            context.effects.onRefused(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }

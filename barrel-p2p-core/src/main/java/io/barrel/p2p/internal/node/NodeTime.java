@@ -9,7 +9,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.protocol.swim.RosterLinks;
-import java.util.function.Consumer;
 
 /** The time of a node: notices pauses and steps of its clock, and whether its incarnation is from the future. */
 final class NodeTime {
@@ -22,15 +21,15 @@ final class NodeTime {
     private final HybridClock hybridClock;
     private final HybridClock dataClock;
     private final RosterLinks links;
-    private final Consumer<NodeOutput> outputs;
+    private final NodeEffects effects;
     private long incarnation;
     private long askAt;
     private long askInterval = PauseDetector.HEARTBEAT_MILLIS;
     private boolean stepped;
 
-    NodeTime(NodeSettings settings, NodePorts ports, Consumer<NodeOutput> outputs) {
+    NodeTime(NodeSettings settings, NodePorts ports, NodeEffects effects) {
         this.links = ports.links();
-        this.outputs = outputs;
+        this.effects = effects;
         this.incarnation = settings.incarnation();
         this.clock = new NodeClock(
                 ports.wallMillis(),
@@ -143,7 +142,7 @@ final class NodeTime {
         boolean resumed = pauses.poll() != null || wasInDoubt != pauses().isInDoubt();
         ClockSkewReport report = clock.nextReport();
         if (report.subject() != ClockSkewReport.Subject.NONE) {
-            outputs.accept(new NodeOutput.ClockSkewReported(report));
+            effects.onClockSkew(report);
         }
         if (step >= 0) {
             return stepped || step > 0 ? Change.STEPPED : resumed ? Change.RESUMED : Change.NONE;
@@ -158,7 +157,7 @@ final class NodeTime {
         if (hybridClock.isAhead(incarnation)) {
             incarnation = hybridClock.now();
         }
-        outputs.accept(new NodeOutput.ClockSetBack(incarnation, -step));
+        effects.onClockSetBack(incarnation, -step);
         return Change.SET_BACK;
     }
 

@@ -21,7 +21,7 @@ final class OriginValidator {
     private final NodeId self;
     private final Plumtree gossip;
     private final long cacheAgeMillis;
-    private final Consumer<NodeOutput> outputs;
+    private final Consumer<NodeOutput.Refused> refusals;
     private OptionalLong joinedAt = OptionalLong.empty();
 
     /**
@@ -29,11 +29,11 @@ final class OriginValidator {
      *
      * @param cacheAge how long peers keep broadcasts to pass them on
      */
-    OriginValidator(NodeId self, Plumtree gossip, Duration cacheAge, Consumer<NodeOutput> outputs) {
+    OriginValidator(NodeId self, Plumtree gossip, Duration cacheAge, Consumer<NodeOutput.Refused> refusals) {
         this.self = self;
         this.gossip = gossip;
         this.cacheAgeMillis = cacheAge.toMillis();
-        this.outputs = outputs;
+        this.refusals = refusals;
     }
 
     /** The node takes part from now on. Does nothing if it already does. */
@@ -50,7 +50,7 @@ final class OriginValidator {
             gossip.handle(new GossipInput.Received(from, push), now);
             return;
         }
-        outputs.accept(new NodeOutput.Refused(from, "a broadcast in the name of " + push.origin(), refusal));
+        refusals.accept(new NodeOutput.Refused(from, "a broadcast in the name of " + push.origin(), refusal));
         if (refusal == Refusal.ECHO) {
             gossip.handle(new GossipInput.Echo(push.id()), now);
         }

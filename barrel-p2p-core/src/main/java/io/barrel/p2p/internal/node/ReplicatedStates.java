@@ -5,6 +5,7 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -332,7 +333,7 @@ final class ReplicatedStates {
 
     private void complete(StateCommand command, CommandResult result) {
         executing = null;
-        context.effects.emit(new StateOutput.CommandCompleted(command, result));
+        context.effects.onCommandCompleted(command, result);
     }
 
     /** A message of a neighbour arrived. Ignored if this node does not have that state. */
@@ -386,29 +387,46 @@ final class ReplicatedStates {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
             }
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            context.effects.emit(
-                    new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
-        } else if (output instanceof SyncOutput.TryContacts) {
-            context.effects.emit(output);
-        } else if (output instanceof SyncOutput.HandedOver result) {
-            context.steps.add(() -> handedOver.accept(name, result));
-        } else if (output instanceof SyncOutput of) {
-            context.effects.emit(new NodeOutput.SyncEvent(name, of));
+            context.effects
+                    .storage()
+                    .persist(new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+        } else if (output instanceof SyncOutput sync) {
+            applySync(name, sync);
         } else if (output instanceof StateOutput.ScheduleWakeUp wake) {
             context.effects.schedule(new NodeTimer.WakeState(name), wake.delayMillis());
         } else if (output instanceof StateOutput.Notify notify) {
             if (name.equals(ClaimReplica.NAME)) {
                 enqueue(ScheduleReplica.NAME, new StateInput.Notified(notify.notice()), context.now);
             }
-            context.effects.emit(notify);
+            context.effects.onNotice(notify.notice());
         } else if (output instanceof StateOutput.SubmitCommand order) {
             enqueue(order.command(), context.now);
         } else if (output instanceof StateOutput.CommandCompleted completed) {
             complete(completed.command(), completed.result());
         } else if (output instanceof StateOutput.Refused refused) {
-            context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            context.effects.onRefused(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
+        }
+    }
+
+    private void applySync(String name, SyncOutput output) {
+        if (output instanceof SyncOutput.OfSharedStore shared) {
+            context.effects.storage().applyToSharedStore(name, shared.output());
+        } else if (output instanceof SyncOutput.AwaitDisk request) {
+            context.effects.storage().awaitDisk(name, request);
+        } else if (output instanceof SyncOutput.SetAside aside) {
+            context.effects.storage().setAside(name, aside.entries());
+        } else if (output instanceof SyncOutput.SaveReplaced replaced) {
+            context.effects.storage().saveReplaced(name, replaced.value());
+        } else if (output instanceof SyncOutput.Report report) {
+            context.effects.storage().onSyncNotice(name, report.notice());
+        } else if (output instanceof SyncOutput.TryContacts) {
+            context.effects.tryContacts();
+        } else if (output instanceof SyncOutput.HandedOver result) {
+            context.steps.add(() -> handedOver.accept(name, result));
+        } else {
+            throw new UnhandledCaseException(output);
         }
     }
 }

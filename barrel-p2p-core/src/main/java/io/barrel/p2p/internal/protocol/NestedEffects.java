@@ -6,9 +6,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The effects of a machine inside another: see {@link Effects#nested}. */
+/** The effects of a machine inside another: see {@link IoEffects#nested}. */
 record NestedEffects<M, T, N, U, P>(
-        Effects<M, T, ?> outer, BiFunction<NodeId, N, M> messages, Function<U, T> timers, Consumer<P> owner)
+        IoEffects<M, T> outer, BiFunction<NodeId, N, M> messages, Function<U, T> timers, Consumer<P> owner)
         implements Effects<N, U, P> {
 
     @Override

@@ -109,7 +109,7 @@ class LeaveProtocolTests {
     }
 
     private boolean isReleased() {
-        return outputs.contains(new NodeOutput.LeaveCompleted());
+        return outputs.contains(new RecordingDriver.LeaveCompleted());
     }
 
     @Test

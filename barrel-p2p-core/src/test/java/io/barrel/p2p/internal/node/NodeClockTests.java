@@ -46,10 +46,10 @@ class NodeClockTests {
         machine.handle(input, now);
     }
 
-    private List<NodeOutput.ClockSetBack> setBack() {
+    private List<RecordingDriver.ClockSetBack> setBack() {
         return outputs.stream()
-                .filter(NodeOutput.ClockSetBack.class::isInstance)
-                .map(NodeOutput.ClockSetBack.class::cast)
+                .filter(RecordingDriver.ClockSetBack.class::isInstance)
+                .map(RecordingDriver.ClockSetBack.class::cast)
                 .toList();
     }
 

@@ -30,7 +30,7 @@ class OriginValidatorTests {
     private static final long BEGIN = 500_000;
 
     private final List<ProtocolOutput> gossiped = new ArrayList<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<NodeOutput.Refused> outputs = new ArrayList<>();
     private final Plumtree gossip = new Plumtree(
             SELF,
             GossipConfig.DEFAULT,
@@ -49,9 +49,7 @@ class OriginValidatorTests {
     }
 
     private List<Refusal> refusals() {
-        return outputs.stream()
-                .map(output -> ((NodeOutput.Refused) output).refusal())
-                .toList();
+        return outputs.stream().map(NodeOutput.Refused::refusal).toList();
     }
 
     private long delivered() {

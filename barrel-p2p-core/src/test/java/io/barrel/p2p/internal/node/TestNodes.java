@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
-import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -92,7 +91,7 @@ final class TestNodes {
                 random,
                 random,
                 new NodeMemory(Long.MAX_VALUE));
-        return new NodeMachine(settings(incarnation), ports, new RecordingEffects<>(outputs));
+        return new NodeMachine(settings(incarnation), ports, RecordingDriver.create(outputs));
     }
 
     static NodeSettings settings(long incarnation, PartConfig... stateConfigs) {

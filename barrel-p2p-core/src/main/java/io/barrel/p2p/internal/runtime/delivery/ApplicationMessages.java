@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.BufferPool;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
@@ -9,7 +8,9 @@ import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.MessagingPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
 import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.node.MessageEffects;
 import io.barrel.p2p.internal.protocol.rpc.Batch;
+import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
 import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
@@ -30,7 +31,7 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the messaging API to the protocol: submits outbound messages, and dispatches inbound ones to handlers. */
-public final class ApplicationMessages implements MessagingPort {
+public final class ApplicationMessages implements MessagingPort, MessageEffects {
 
     /** How many messages may be in flight. */
     static final int MAX_PENDING = 65_536;
@@ -167,25 +168,39 @@ public final class ApplicationMessages implements MessagingPort {
         dispatcher.preventStarvation();
     }
 
-    /** Applies an output of the messaging protocol. On the loop. */
-    public void apply(ExchangeOutput output) {
-        if (output instanceof ExchangeOutput.Deliver deliver) {
-            dispatcher.deliver(deliver.delivery());
-        } else if (output instanceof ExchangeOutput.Completed completed) {
-            ((ApplicationCall) completed.call()).complete(completed.reply());
-        } else if (output instanceof ExchangeOutput.CallFailed failed) {
-            ((ApplicationCall) failed.call()).fail(failed);
-        } else if (output instanceof ExchangeOutput.Divide divide) {
-            ((OneWayBatch.BatchCall) divide.run()).split(divide.payload());
-        } else if (output instanceof ExchangeOutput.DeliverOutOfOrder deliver) {
-            dispatcher.deliverNested(deliver.delivery(), deliver.first());
-        } else if (output instanceof ExchangeOutput.Refuse refuse) {
-            dispatcher.reject(refuse);
-        } else if (output instanceof ExchangeOutput.Dropped dropped) {
-            dispatcher.onDropped(dropped.delivery(), dropped.failure());
-        } else {
-            throw new UnhandledCaseException(output);
-        }
+    @Override
+    public void deliver(Delivery delivery) {
+        dispatcher.deliver(delivery);
+    }
+
+    @Override
+    public void deliverOutOfOrder(Delivery delivery, boolean first) {
+        dispatcher.deliverNested(delivery, first);
+    }
+
+    @Override
+    public void refuse(ExchangeOutput.Refuse refusal) {
+        dispatcher.reject(refusal);
+    }
+
+    @Override
+    public void onDropped(Delivery delivery, MessagingFailure failure) {
+        dispatcher.onDropped(delivery, failure);
+    }
+
+    @Override
+    public void onCompleted(OutboundCall call, ByteBuffer reply) {
+        ((ApplicationCall) call).complete(reply);
+    }
+
+    @Override
+    public void onCallFailed(ExchangeOutput.CallFailed failed) {
+        ((ApplicationCall) failed.call()).fail(failed);
+    }
+
+    @Override
+    public void divide(OutboundCall batch, ByteBuffer payload) {
+        ((OneWayBatch.BatchCall) batch).split(payload);
     }
 
     /** Completes a request. Its reply counts against the memory budget until the application has received it. */

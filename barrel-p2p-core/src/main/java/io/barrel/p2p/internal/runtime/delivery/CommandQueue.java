@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
@@ -119,10 +118,10 @@ public final class CommandQueue {
     }
 
     /** The replicated state has returned the result of a command. */
-    public void onResult(StateOutput.CommandCompleted answered) {
-        LoopCall<CommandResult> request = waiting.remove(answered.command());
+    public void onResult(StateCommand command, CommandResult result) {
+        LoopCall<CommandResult> request = waiting.remove(command);
         if (request != null) {
-            request.complete(answered.result());
+            request.complete(result);
         }
     }
 }

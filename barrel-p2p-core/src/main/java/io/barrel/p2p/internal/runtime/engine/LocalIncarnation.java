@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.io.disk.TimestampReservation;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.time.Instant;
@@ -60,17 +59,16 @@ final class LocalIncarnation {
      * The clock was ahead and has been corrected: gives the node a new incarnation if needed, and redates what was
      * signed and pinned meanwhile.
      */
-    void onClockCorrected(NodeOutput.ClockSetBack setBack) {
-        long incarnation = setBack.incarnation();
+    void onClockCorrected(long incarnation, long aheadMillis) {
         context.incarnation.set(incarnation);
         timestamps.reset(incarnation);
         if (startedAt.isAfter(context.runtime.clock().instant())) {
-            startedAt = startedAt.minusMillis(setBack.aheadMillis());
+            startedAt = startedAt.minusMillis(aheadMillis);
         }
         log.atDebug()
                 .addKeyValue("node", context.self().node())
                 .addKeyValue("incarnation", incarnation)
-                .log("The clock was {} ahead and is now correct", HumanDuration.of(setBack.aheadMillis()));
+                .log("The clock was {} ahead and is now correct", HumanDuration.of(aheadMillis));
         disk.execute(() -> {
             context.trust.correctDates();
             if (context.keys.resignSuccession()) {

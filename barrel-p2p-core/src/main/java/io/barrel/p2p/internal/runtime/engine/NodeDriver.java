@@ -1,8 +1,11 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.NodeClock;
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
@@ -16,27 +19,25 @@ import io.barrel.p2p.internal.io.link.LinkTable;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportListener;
+import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.node.NodeFrames;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.node.NodePorts;
-import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
-import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
-import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
-import io.barrel.p2p.internal.protocol.relay.RelayOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
-import io.barrel.p2p.internal.protocol.replica.SyncOutput;
-import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
-import io.barrel.p2p.internal.protocol.swim.RosterOutput;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.runtime.access.ClockSkewMonitor;
 import io.barrel.p2p.internal.runtime.access.RefusalReporter;
 import io.barrel.p2p.internal.runtime.access.RevocationEnforcer;
@@ -53,7 +54,6 @@ import io.barrel.p2p.internal.runtime.link.ChannelGc;
 import io.barrel.p2p.internal.runtime.link.DialProber;
 import io.barrel.p2p.internal.runtime.link.LinkRenewal;
 import io.barrel.p2p.internal.runtime.link.LinkView;
-import io.barrel.p2p.internal.runtime.link.RelayedLinks;
 import io.barrel.p2p.internal.runtime.link.WatchedLinks;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
@@ -65,15 +65,18 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Drives a node's machines and link table: feeds them link and timer events, and applies their effects. On the loop. */
-final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, LinkTable.Owner {
+final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");
+    private static final Logger relayLog = LoggerFactory.getLogger("io.barrel.p2p.links.RelayedLinks");
 
     private final NodeContext context;
     private final SyncDriver sync;
@@ -100,7 +103,6 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     private final InboundHandler inbound;
     private final ChannelGc gc;
     private final InputQueue feed;
-    private final RelayedLinks relayed;
     private final WatchedLinks watched;
     /** How many inputs membership had handled when its views were last published. */
     private long lastPublishedViews;
@@ -193,7 +195,6 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
                 context.config.link().idleTimeout(),
                 watched::contains,
                 (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
-        this.relayed = new RelayedLinks(links);
         this.messages = new ApplicationMessages(
                 new MessagingDependencies(
                         context.config.messaging(),
@@ -286,7 +287,8 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     }
 
     /** Messages of the application. Any thread. */
-    ApplicationMessages messages() {
+    @Override
+    public ApplicationMessages messages() {
         return messages;
     }
 
@@ -350,7 +352,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             contacts.linkUp(link, dial);
             renewal.onDialEnded(dial);
         }
-        publish();
+        publishViews();
     }
 
     void dialFailed(DialRequest dial, DialFailure failure) {
@@ -361,12 +363,12 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
                 foreign ? new DialFailure(failure.kind(), AuthFailure.DATABASE_MISMATCH, failure.detail()) : failure);
         clocks.dialFailed(dial, failure);
         renewal.onDialEnded(dial);
-        publish();
+        publishViews();
     }
 
     void linkDown(Link link, LinkEnd end) {
         links.linkDown(link, end);
-        publish();
+        publishViews();
     }
 
     /** Broadcasts of nodes that have left. */
@@ -457,7 +459,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         if (machine.membership().handled() != lastPublishedViews) {
             lastPublishedViews = machine.membership().handled();
             watched.set(machine.membership().activeOrPending());
-            publish();
+            publishViews();
         } else {
             publisher.publishEvents();
         }
@@ -506,92 +508,157 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     }
 
     @Override
-    public void emit(ProtocolOutput output) {
-        if (output instanceof ExchangeOutput of) {
-            messages.apply(of);
-        } else if (output instanceof RelayOutput of) {
-            apply(of);
-        } else if (output instanceof GossipOutput.Deliver deliver) {
-            context.shared.subscribers.deliver(deliver.id(), deliver.broadcast());
-        } else if (output instanceof GossipOutput.Forward forward) {
-            forwarder.send(forward.pushes());
-        } else if (output instanceof GossipOutput.Evicted evicted) {
-            context.shared.failures.dropped(
-                    FailureReporter.Kind.NEIGHBOUR,
-                    evicted.peer().value(),
-                    "That node has asked for a broadcast that no longer fits the cache, and may have missed it",
-                    "Publish more slowly, or raise the heap and barrel.p2p.gossip.cache-bytes.");
-        } else if (output instanceof NodeOutput.Emit emit) {
-            publisher.add(emit.event());
-            sync.onEvent(emit.event(), roster());
-            if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
-                gc.onMemberDown(down);
-            }
-        } else if (output instanceof StateOutput.Notify notify) {
-            context.capabilities.onNotice(notify.notice());
-        } else if (output instanceof NodeOutput.Persist keep) {
-            sync.persist(keep);
-        } else if (output instanceof NodeOutput.SyncEvent of && of.output() instanceof SyncOutput.OfSharedStore) {
-            sync.apply(of);
-        } else if (output instanceof NodeOutput.SyncEvent || output instanceof NodeOutput.HandedOver) {
-            contacts.onSyncChanged();
-            if (sync.isSynchronized()) {
-                gate.onSynchronized();
-            }
-            sync.apply((NodeOutput) output);
-        } else if (output instanceof NodeOutput.FindContact find) {
-            contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
-        } else if (output instanceof NodeOutput.LeaveCompleted) {
-            pendingLeaves.onAcknowledged();
-        } else if (output instanceof MembershipOutput.SeekContact) {
-            contacts.seek();
-        } else if (output instanceof MembershipOutput.SeekUnknownContact || output instanceof SyncOutput.TryContacts) {
-            contacts.seekUnknownContact(output instanceof SyncOutput.TryContacts);
-        } else if (output instanceof RosterOutput.Probe probe) {
-            probes.probe(probe.peer(), probe.keepLink());
-        } else if (output instanceof RosterOutput.Ping ping) {
-            links.link(ping.node()).ifPresent(Link::ping);
-        } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
-            incarnation = adopt.incarnation();
-            localIncarnation.adopt(incarnation);
-        } else if (output instanceof NodeOutput.ClockSetBack setBack) {
-            incarnation = setBack.incarnation();
-            localIncarnation.onClockCorrected(setBack);
-            clockSet.run();
-            sync.onClockCorrected();
-            renewal.begin();
-        } else if (output instanceof NodeOutput.ReadDatabaseClock) {
-            sync.readDatabaseClock();
-        } else if (output instanceof NodeOutput.ClockSkewReported of) {
-            clocks.report(of.report());
-        } else if (output instanceof NodeOutput.Refused refused) {
-            refusals.onRefused(refused, clocks.isSkewKnown(), loop.now());
-        } else if (output instanceof StateOutput.CommandCompleted answered) {
-            capacity.onResult(answered.result());
-            commands.onResult(answered);
-        } else if (output instanceof NodeOutput.Revoked revoked) {
-            revoking.save();
-            revocationGuard.onRevoked(revoked.node());
-        } else if (output instanceof NodeOutput.Violated violated) {
-            inbound.violated(violated.peer(), violated.detail());
-        } else if (output instanceof NodeOutput.Dropped dropped) {
-            context.shared.statistics.count(dropped);
-        } else {
-            throw new UnhandledCaseException(output);
+    public StorageEffects storage() {
+        return sync;
+    }
+
+    @Override
+    public void publish(NodeEvent event) {
+        publisher.add(event);
+        sync.onEvent(event, roster());
+        if (event instanceof MemberDown down && !watched.contains(down.node())) {
+            gc.onMemberDown(down);
         }
     }
 
-    private void apply(RelayOutput output) {
-        if (output instanceof RelayOutput.Arrived arrived) {
-            transport.receive(arrived.back(), arrived.packet());
-        } else if (output instanceof RelayOutput.ConnectOver connect) {
-            relayed.connect(connect);
-        } else if (output instanceof RelayOutput.Renew renew) {
-            links.renew(renew.node());
-        } else if (output instanceof RelayOutput.Abandon abandon) {
-            relayed.abandon(abandon.route());
-        } else {
-            throw new UnhandledCaseException(output);
+    @Override
+    public void onNotice(StateNotice notice) {
+        context.capabilities.onNotice(notice);
+    }
+
+    @Override
+    public void onCommandCompleted(StateCommand command, CommandResult result) {
+        capacity.onResult(result);
+        commands.onResult(command, result);
+    }
+
+    @Override
+    public void deliver(MessageId id, Broadcast broadcast) {
+        context.shared.subscribers.deliver(id, broadcast);
+    }
+
+    @Override
+    public void forward(List<GossipMessage.Push> pushes) {
+        forwarder.send(pushes);
+    }
+
+    @Override
+    public void onBroadcastEvicted(NodeId peer) {
+        context.shared.failures.dropped(
+                FailureReporter.Kind.NEIGHBOUR,
+                peer.value(),
+                "That node has asked for a broadcast that no longer fits the cache, and may have missed it",
+                "Publish more slowly, or raise the heap and barrel.p2p.gossip.cache-bytes.");
+    }
+
+    @Override
+    public void seekContact() {
+        contacts.seek();
+    }
+
+    @Override
+    public void seekUnknownContact() {
+        contacts.seekUnknownContact(false);
+    }
+
+    @Override
+    public void tryContacts() {
+        contacts.seekUnknownContact(true);
+    }
+
+    @Override
+    public void findContact(List<Peer> except) {
+        contacts.reach(except, contact -> feed(new NodeInput.ContactFound(contact)));
+    }
+
+    @Override
+    public void onLeaveCompleted() {
+        pendingLeaves.onAcknowledged();
+    }
+
+    @Override
+    public void probe(Peer peer, boolean keepLink) {
+        probes.probe(peer, keepLink);
+    }
+
+    @Override
+    public void ping(NodeId peer) {
+        links.link(peer).ifPresent(Link::ping);
+    }
+
+    @Override
+    public void connectOver(Peer peer, Route route, @Nullable String failure) {
+        if (failure != null) {
+            relayLog.atInfo()
+                    .addKeyValue("peer", peer.node())
+                    .log("Reaching {} over {}: {}", peer.node(), route.via(), failure);
+        }
+        links.connect(peer, route);
+    }
+
+    @Override
+    public void renew(NodeId peer) {
+        links.renew(peer);
+    }
+
+    @Override
+    public void abandon(Route route) {
+        links.link(route.target())
+                .filter(link -> link.route().equals(Optional.of(route)))
+                .ifPresent(link -> link.close(CloseReason.IDLE));
+    }
+
+    @Override
+    public void onRelayedPacket(Route back, ByteBuffer packet) {
+        transport.receive(back, packet);
+    }
+
+    @Override
+    public void adoptIncarnation(long incarnation) {
+        this.incarnation = incarnation;
+        localIncarnation.adopt(incarnation);
+    }
+
+    @Override
+    public void onClockSetBack(long incarnation, long aheadMillis) {
+        this.incarnation = incarnation;
+        localIncarnation.onClockCorrected(incarnation, aheadMillis);
+        clockSet.run();
+        sync.onClockCorrected();
+        renewal.begin();
+    }
+
+    @Override
+    public void onClockSkew(ClockSkewReport report) {
+        clocks.report(report);
+    }
+
+    @Override
+    public void onRevoked(NodeId revoked) {
+        revoking.save();
+        revocationGuard.onRevoked(revoked);
+    }
+
+    @Override
+    public void onRefused(NodeOutput.Refused refused) {
+        refusals.onRefused(refused, clocks.isSkewKnown(), loop.now());
+    }
+
+    @Override
+    public void onViolation(NodeId peer, String detail) {
+        inbound.violated(peer, detail);
+    }
+
+    @Override
+    public void onDropped(Dropped dropped) {
+        context.shared.statistics.count(dropped);
+    }
+
+    /** The synchronization of a durable state may have changed. */
+    void onSyncChanged() {
+        contacts.onSyncChanged();
+        if (sync.isSynchronized()) {
+            gate.onSynchronized();
         }
     }
 
@@ -617,7 +684,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         feed(new NodeInput.TimerFired(timer));
     }
 
-    private void publish() {
+    private void publishViews() {
         if (!feed.isDraining()) {
             publisher.publishViews();
         }

@@ -141,7 +141,13 @@ public final class NodeEngine
                         context.runtime.random(),
                         this::feed,
                         context.shared.memory.changes().max()));
-        this.sync = new SyncDriver(context, store, sharedStore.orElse(null), this::feed, () -> DurableStates.of(this));
+        this.sync = new SyncDriver(
+                context,
+                store,
+                sharedStore.orElse(null),
+                this::feed,
+                this::onSyncChanged,
+                () -> DurableStates.of(this));
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,
@@ -376,6 +382,10 @@ public final class NodeEngine
 
     private void feed(NodeInput input) {
         driver.feed(input);
+    }
+
+    private void onSyncChanged() {
+        driver.onSyncChanged();
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.node.NodeOutput.HandedOver.Outcome;
+import io.barrel.p2p.internal.node.StorageEffects;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
@@ -23,6 +25,7 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Applies the sync and hand-over outputs of durable state, and completes the calls that wait for them. On the loop,
  * unless noted.
  */
-final class SyncDriver {
+final class SyncDriver implements StorageEffects {
 
     private static final int MAX_WAITING = 65_536;
 
@@ -53,6 +56,7 @@ final class SyncDriver {
     private final StoreWriter store;
     private final @Nullable SharedStoreDriver sharedStore;
     private final Consumer<NodeInput> machine;
+    private final Runnable onSyncChanged;
     private final Supplier<DurableStates> durableStates;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
@@ -72,6 +76,7 @@ final class SyncDriver {
             StoreWriter store,
             @Nullable SharedStoreDriver sharedStore,
             Consumer<NodeInput> machine,
+            Runnable onSyncChanged,
             Supplier<DurableStates> durableStates) {
         this.self = context.self().node();
         this.loop = context.loop;
@@ -79,6 +84,7 @@ final class SyncDriver {
         this.store = store;
         this.sharedStore = sharedStore;
         this.machine = machine;
+        this.onSyncChanged = onSyncChanged;
         this.durableStates = durableStates;
         this.log = new SyncLog(self, loop, context.problems, durableStates);
     }
@@ -162,22 +168,23 @@ final class SyncDriver {
                         () -> new IllegalStateException(self + " stopped")));
     }
 
-    void persist(NodeOutput.Persist change) {
+    @Override
+    public void persist(NodeOutput.Persist change) {
         store.enqueue(change);
         if (sharedStore != null && change.entry() != null && !change.key().isEmpty() && !change.deferrable()) {
             sharedStore.onChange();
         }
     }
 
-    void apply(NodeOutput output) {
-        if (output instanceof NodeOutput.SyncEvent of) {
-            apply(of.stateName(), of.output());
-        } else if (output instanceof NodeOutput.HandedOver result) {
-            handedOver = handedOver == null ? result : handedOver;
-            endHandOver();
-        } else {
-            throw new UnhandledCaseException(output);
-        }
+    @Override
+    public void onHandedOver(NodeOutput.HandedOver result) {
+        onSyncChanged.run();
+        endHandOverToPeer(result);
+    }
+
+    private void endHandOverToPeer(NodeOutput.HandedOver result) {
+        handedOver = handedOver == null ? result : handedOver;
+        endHandOver();
     }
 
     /** A shared store that fails is only waited for if this node has changes that neither it nor a peer has. */
@@ -214,7 +221,7 @@ final class SyncDriver {
                 && durableStates.get().completeNames().equals(DurableStates.NAMES)) {
             handOverLimited = true;
             loop.schedule(
-                    () -> apply(new NodeOutput.HandedOver(Outcome.TIMED_OUT, null, Map.of())),
+                    () -> endHandOverToPeer(new NodeOutput.HandedOver(Outcome.TIMED_OUT, null, Map.of())),
                     HAND_OVER_BESIDE_STORE_MILLIS);
         }
     }
@@ -227,7 +234,8 @@ final class SyncDriver {
         }
     }
 
-    void readDatabaseClock() {
+    @Override
+    public void readDatabaseClock() {
         Objects.requireNonNull(sharedStore).readClock();
     }
 
@@ -239,32 +247,44 @@ final class SyncDriver {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result is fed back to the replicated state
-    private void apply(String stateName, SyncOutput output) {
-        if (output instanceof SyncOutput.AwaitDisk request) {
-            store.stored(stateName).whenComplete((done, failure) -> {
-                NodeInput response =
-                        new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
-                requests.post(() -> machine.accept(response));
-            });
-        } else if (output instanceof SyncOutput.OfSharedStore of) {
-            Objects.requireNonNull(sharedStore).apply(stateName, of.output());
-        } else if (output instanceof SyncOutput.SetAside aside) {
-            store.setAside(stateName, aside.entries());
-        } else if (output instanceof SyncOutput.SaveReplaced replaced) {
-            store.saveReplaced(stateName, replaced.value());
-        } else if (output instanceof SyncOutput.Report report) {
-            // At the start, the shared store makes up for silent peers.
-            boolean loads =
-                    sharedStore != null && !durableStates.get().completeNames().contains(stateName);
-            if (!loads || !(report.notice() instanceof SyncNotice.TimedOut)) {
-                log.report(stateName, report.notice());
-            }
-            if (isSynchronized()) {
-                waiting.forEach(request -> request.complete(true));
-                waiting.clear();
-            }
-        } else {
-            throw new UnhandledCaseException(output);
+    @Override
+    public void awaitDisk(String stateName, SyncOutput.AwaitDisk request) {
+        onSyncChanged.run();
+        store.stored(stateName).whenComplete((done, failure) -> {
+            NodeInput response = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
+            requests.post(() -> machine.accept(response));
+        });
+    }
+
+    @Override
+    public void applyToSharedStore(String stateName, SharedStoreOutput output) {
+        Objects.requireNonNull(sharedStore).apply(stateName, output);
+    }
+
+    @Override
+    public void setAside(String stateName, List<ReplicaEntry> entries) {
+        onSyncChanged.run();
+        store.setAside(stateName, entries);
+    }
+
+    @Override
+    public void saveReplaced(String stateName, ReplicaEntry value) {
+        onSyncChanged.run();
+        store.saveReplaced(stateName, value);
+    }
+
+    @Override
+    public void onSyncNotice(String stateName, SyncNotice notice) {
+        onSyncChanged.run();
+        // At the start, the shared store makes up for silent peers.
+        boolean loads =
+                sharedStore != null && !durableStates.get().completeNames().contains(stateName);
+        if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
+            log.report(stateName, notice);
+        }
+        if (isSynchronized()) {
+            waiting.forEach(request -> request.complete(true));
+            waiting.clear();
         }
     }
 }

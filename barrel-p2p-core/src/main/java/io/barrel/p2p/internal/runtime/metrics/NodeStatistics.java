@@ -10,7 +10,7 @@ import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Protocols;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
@@ -206,8 +206,8 @@ public final class NodeStatistics {
     }
 
     /** Counts something that was dropped because too much of it was in flight. */
-    public void count(NodeOutput.Dropped dropped) {
-        (switch (dropped.kind()) {
+    public void count(NodeEffects.Dropped dropped) {
+        (switch (dropped) {
                     case ROUTE_REQUEST -> routeRequestsDropped;
                     case PACKET -> packetsDropped;
                     case CAST -> castsDropped;

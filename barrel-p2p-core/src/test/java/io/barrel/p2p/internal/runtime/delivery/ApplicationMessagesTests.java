@@ -10,7 +10,6 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
-import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
 import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
 import io.barrel.p2p.internal.protocol.rpc.TestBatches;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
@@ -69,7 +68,7 @@ class ApplicationMessagesTests {
         CompletableFuture<ByteBuffer> reply =
                 messages.submit(NodeId.of("a@test"), "x", ByteBuffer.allocate(1), Map.of(), true, 1_000);
         loop.advance(0);
-        messages.apply(new ExchangeOutput.Completed(calls.get(0), ByteBuffer.allocate(SIZE)));
+        messages.onCompleted(calls.get(0), ByteBuffer.allocate(SIZE));
         assertThat(memory.received().used()).isEqualTo(SIZE);
         threads.runAll();
         assertThat(memory.received().used()).isZero();
@@ -97,7 +96,7 @@ class ApplicationMessagesTests {
         List<CompletableFuture<ByteBuffer>> sent =
                 Stream.generate(() -> send("x", false)).limit(count).toList();
         loop.advance(0);
-        messages.apply(new ExchangeOutput.Completed(calls.remove(0), ByteBuffer.allocate(0)));
+        messages.onCompleted(calls.remove(0), ByteBuffer.allocate(0));
         threads.runAll();
         assertThat(first).isCompleted();
         return sent;
@@ -110,7 +109,7 @@ class ApplicationMessagesTests {
         loop.advance(0);
         assertThat(calls).extracting(OutboundCall::messageCount).containsExactly(100, 1);
 
-        messages.apply(new ExchangeOutput.Completed(calls.get(0), ByteBuffer.allocate(0)));
+        messages.onCompleted(calls.get(0), ByteBuffer.allocate(0));
         threads.runAll();
         assertThat(sent).allMatch(CompletableFuture::isDone);
         assertThat(later).isNotDone();
@@ -135,10 +134,10 @@ class ApplicationMessagesTests {
     @Test
     void splitBatchKeepsItsFutures() {
         List<CompletableFuture<ByteBuffer>> sent = burst(3);
-        messages.apply(new ExchangeOutput.Divide(calls.remove(0), TestBatches.of(Collections.nCopies(3, new byte[1]))));
+        messages.divide(calls.remove(0), TestBatches.of(Collections.nCopies(3, new byte[1])));
         assertThat(calls).extracting(OutboundCall::messageCount).containsExactly(1, 1, 1);
 
-        messages.apply(new ExchangeOutput.Completed(calls.get(1), ByteBuffer.allocate(0)));
+        messages.onCompleted(calls.get(1), ByteBuffer.allocate(0));
         threads.runAll();
         assertThat(sent).extracting(CompletableFuture::isDone).containsExactly(false, true, false);
         assertThat(messages.status().pending()).isEqualTo(2);
@@ -181,7 +180,7 @@ class ApplicationMessagesTests {
         loop.advance(ApplicationMessages.SAMPLE_MILLIS);
         assertThat(messages.maxQueueUtilization()).isEqualTo(0.5);
 
-        messages.apply(new ExchangeOutput.Completed(calls.get(0), ByteBuffer.allocate(0)));
+        messages.onCompleted(calls.get(0), ByteBuffer.allocate(0));
         threads.runAll();
         fullest = 0;
         loop.advance(ApplicationMessages.SAMPLE_MILLIS);

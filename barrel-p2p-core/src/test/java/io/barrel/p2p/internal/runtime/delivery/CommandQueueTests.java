@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.ManualExecutor;
@@ -45,7 +44,7 @@ class CommandQueueTests {
         submitted.addAll(next);
         inputs.add(next.size());
         loop.pass(slowness);
-        next.forEach(command -> commands.onResult(new StateOutput.CommandCompleted(command, CommandResult.DONE)));
+        next.forEach(command -> commands.onResult(command, CommandResult.DONE));
     }
 
     private List<StateCommand> many() {

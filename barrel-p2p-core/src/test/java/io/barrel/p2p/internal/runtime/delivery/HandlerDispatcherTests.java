@@ -59,7 +59,7 @@ class HandlerDispatcherTests implements ExchangePorts {
 
     private void act(ProtocolOutput output) {
         if (output instanceof ExchangeOutput.Deliver deliver) {
-            messages.apply(deliver);
+            messages.deliver(deliver.delivery());
         }
     }
 

@@ -1,0 +1,123 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.base.clock.ClockSkewReport;
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.protocol.IoEffects;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a {@link NodeMachine} asks of its driver. Each output is a method without a default, so that neither the
+ * real nor the simulated driver compiles without it. No method may block or call the machine.
+ */
+public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
+
+    /** What is dropped if too much of it is in flight. */
+    enum Dropped {
+        /** The request of another node for a route. */
+        ROUTE_REQUEST,
+        /** A packet relayed by this node. */
+        PACKET,
+        /** A message without a reply, to a node that is linked over others. */
+        CAST
+    }
+
+    MessageEffects messages();
+
+    StorageEffects storage();
+
+    /** Publishes an event. The state it describes has changed already. */
+    void publish(NodeEvent event);
+
+    /** Passes a notice of a replicated state to the clients. */
+    void onNotice(StateNotice notice);
+
+    void onCommandCompleted(StateCommand command, CommandResult result);
+
+    /** Delivers a broadcast of the application to the subscribers of this node. */
+    void deliver(MessageId id, Broadcast broadcast);
+
+    /** This node has left, so members must forward these broadcasts for it. */
+    void forward(List<GossipMessage.Push> pushes);
+
+    /** A neighbour has asked for a broadcast that no longer fits the cache. */
+    void onBroadcastEvicted(NodeId peer);
+
+    /** As {@link MembershipOutput.SeekContact}. */
+    void seekContact();
+
+    /** As {@link MembershipOutput.SeekUnknownContact}. */
+    void seekUnknownContact();
+
+    /** Dials the contacts that are not known members. Leads to a neighbour, or to {@link NodeInput.ContactsTried}. */
+    void tryContacts();
+
+    /** Links to any contact but these, without joining through it. Answered by {@link NodeInput.ContactFound}. */
+    void findContact(List<Peer> except);
+
+    /**
+     * This node has left, and enough members know it or it has waited long enough: its process may end. Repeated if it
+     * is requested to leave again.
+     */
+    void onLeaveCompleted();
+
+    /** Dials a member, and closes the link unless it is to be kept. Answered by {@link NodeInput.ProbeEnded}. */
+    void probe(Peer peer, boolean keepLink);
+
+    /** Sends a keep-alive over the link to a member. */
+    void ping(NodeId peer);
+
+    /** Links to a node over others; {@code failure} says why it cannot be dialled, if that was found out just now. */
+    void connectOver(Peer peer, Route route, @Nullable String failure);
+
+    /** Dials a node directly that is linked over others. */
+    void renew(NodeId peer);
+
+    /** Ends the link over a route that no longer works. */
+    void abandon(Route route);
+
+    /** A packet for this node came over others; the route leads back to its origin. */
+    void onRelayedPacket(Route back, ByteBuffer packet);
+
+    /** This node continues with a later incarnation, which must be written to disk. */
+    void adoptIncarnation(long incarnation);
+
+    /**
+     * The clock was ahead and is right now. The machines have written again what this node published since then; what
+     * it keeps or publishes elsewhere must be written again, too.
+     *
+     * @param incarnation the new one, which may be lower than the former; it must be written to disk and sent to peers
+     *     over new links
+     * @param aheadMillis by how much the clock was ahead
+     */
+    void onClockSetBack(long incarnation, long aheadMillis);
+
+    /** Clocks differ, or agree again. */
+    void onClockSkew(ClockSkewReport report);
+
+    /**
+     * The revocation registry has a new node: it must be written to disk, and every link to a barred node must end. If
+     * this node is the revoked one, it keeps running.
+     */
+    void onRevoked(NodeId revoked);
+
+    void onRefused(NodeOutput.Refused refused);
+
+    /** A node violates the protocol: its link must end. */
+    void onViolation(NodeId peer, String detail);
+
+    void onDropped(Dropped dropped);
+}

@@ -1,0 +1,33 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import java.util.List;
+
+/** The {@link NodeEffects} of durable states. */
+public interface StorageEffects {
+
+    void persist(NodeOutput.Persist change);
+
+    /** Answered by {@link SyncInput.DiskFlushed} when all changes until now are on disk. */
+    void awaitDisk(String stateName, SyncOutput.AwaitDisk request);
+
+    /** Writes entries to a file of their own, before the changes that follow delete them. */
+    void setAside(String stateName, List<ReplicaEntry> entries);
+
+    /** The same for a value that a change of another lineage replaces. Such values may share a file. */
+    void saveReplaced(String stateName, ReplicaEntry value);
+
+    void onSyncNotice(String stateName, SyncNotice notice);
+
+    void onHandedOver(NodeOutput.HandedOver result);
+
+    /** Called only if the node has a shared store. */
+    void applyToSharedStore(String stateName, SharedStoreOutput output);
+
+    /** Called only if the node has a shared store. Answered by {@link NodeInput.DatabaseClockRead}, if it responds. */
+    void readDatabaseClock();
+}
