@@ -92,14 +92,7 @@ final class SimDisk implements StorageEffects {
     @Override
     public void awaitDisk(String stateName, SyncOutput.AwaitDisk request) {
         NodeInput answer = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, true));
-        int incarnation = node.incarnation();
-        stored(() -> network.after(
-                0,
-                () -> network.dispatch(node, () -> {
-                    if (node.isUp(incarnation)) {
-                        network.input(node, answer);
-                    }
-                })));
+        stored(() -> network.after(0, node, () -> network.input(node, answer)));
     }
 
     @Override
@@ -139,14 +132,7 @@ final class SimDisk implements StorageEffects {
     }
 
     private void writeAfter(int millis) {
-        int incarnation = node.incarnation();
-        network.after(
-                millis,
-                () -> network.dispatch(node, () -> {
-                    if (node.isUp(incarnation)) {
-                        write();
-                    }
-                }));
+        network.after(millis, node, this::write);
     }
 
     private void write() {

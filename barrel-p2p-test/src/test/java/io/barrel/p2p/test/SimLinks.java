@@ -140,14 +140,10 @@ final class SimLinks {
     void seek(SimNode node, List<SimNode> choice, int next, boolean requested) {
         int incarnation = node.incarnation();
         if (next >= choice.size()) {
-            network.after(
-                    10,
-                    () -> network.dispatch(node, () -> {
-                        if (node.isUp(incarnation)) {
-                            network.input(node, new MembershipInput.NoContact());
-                            network.input(node, new NodeInput.ContactsTried(failureOf(node, choice)));
-                        }
-                    }));
+            network.after(10, node, () -> {
+                network.input(node, new MembershipInput.NoContact());
+                network.input(node, new NodeInput.ContactsTried(failureOf(node, choice)));
+            });
             return;
         }
         SimNode contact = choice.get(next);
@@ -212,14 +208,10 @@ final class SimLinks {
             seekUnknownContact(node, answering);
             return;
         }
-        int incarnation = node.incarnation();
         network.after(
                 unknown.isEmpty() ? 10 : dialTimeout(),
-                () -> network.dispatch(node, () -> {
-                    if (node.isUp(incarnation)) {
-                        network.input(node, new NodeInput.ContactsTried(ContactSearchResult.UNANSWERED));
-                    }
-                }));
+                node,
+                () -> network.input(node, new NodeInput.ContactsTried(ContactSearchResult.UNANSWERED)));
     }
 
     /** Links to a contact that answers, without joining through it. */
@@ -250,32 +242,26 @@ final class SimLinks {
 
     /** A dial takes three round trips and leads to a link, or takes longer and leads to none. */
     private void dial(SimNode node, SimNode to, Runnable then) {
-        int incarnation = node.incarnation();
         int pauses = node.inbox().pauses();
         long due = transitMillis(node, to) + transitMillis(to, node) + transitMillis(node, to);
-        network.after(
-                due,
-                () -> network.dispatch(node, () -> {
-                    if (!node.isUp(incarnation)) {
-                        return;
-                    }
-                    if (node.inbox().pauses() != pauses) {
-                        dial(node, to, then); // This node was paused in the meantime, so the peer's answer is too old.
-                        return;
-                    }
-                    if (node.link(to.id()) == null
-                            && to.isResponsive()
-                            && paths.canConnect(node, to)
-                            && !refuses(node, to)
-                            && due < times.dialTimeoutMax()) {
-                        establish(node, to);
-                    }
-                    if (node.link(to.id()) != null) {
-                        then.run();
-                    } else {
-                        network.after(dialTimeout(), () -> network.dispatch(node, then));
-                    }
-                }));
+        network.after(due, node, () -> {
+            if (node.inbox().pauses() != pauses) {
+                dial(node, to, then); // This node was paused in the meantime, so the peer's answer is too old.
+                return;
+            }
+            if (node.link(to.id()) == null
+                    && to.isResponsive()
+                    && paths.canConnect(node, to)
+                    && !refuses(node, to)
+                    && due < times.dialTimeoutMax()) {
+                establish(node, to);
+            }
+            if (node.link(to.id()) != null) {
+                then.run();
+            } else {
+                network.after(dialTimeout(), () -> network.dispatch(node, then));
+            }
+        });
     }
 
     /** Whether the handshake of two nodes fails, because one has revoked the other or their clocks differ. */

@@ -80,14 +80,11 @@ record SimMessages(SimNetwork network, SimNode node) implements MessageEffects {
     /** Each handler takes the same time, so the messages of one conversation are handled in order. */
     @Override
     public void deliver(Delivery delivery) {
-        int incarnation = node.incarnation();
-        network.after(
-                HANDLER_MILLIS,
-                () -> network.dispatch(node, () -> {
-                    if (node.isUp(incarnation) && delivery.begin() == Delivery.BeginResult.NOW) {
-                        handle(delivery);
-                    }
-                }));
+        network.after(HANDLER_MILLIS, node, () -> {
+            if (delivery.begin() == Delivery.BeginResult.NOW) {
+                handle(delivery);
+            }
+        });
     }
 
     private void handle(Delivery delivery) {

@@ -188,6 +188,18 @@ final class SimNetwork {
         queue.add(now + millis, event);
     }
 
+    /** Dispatches an event to a node after some time, unless its present process has ended by then. */
+    void after(long millis, SimNode node, Runnable event) {
+        int incarnation = node.incarnation();
+        after(
+                millis,
+                () -> dispatch(node, () -> {
+                    if (node.isUp(incarnation)) {
+                        event.run();
+                    }
+                }));
+    }
+
     void at(long time, Runnable event) {
         queue.add(time, event);
     }
@@ -288,14 +300,10 @@ final class SimNetwork {
     /** The hand-over of a node has ended. It writes what waits for its disk, and ends. */
     void onHandedOver(SimNode node) {
         int incarnation = node.incarnation();
-        after(
-                0,
-                () -> dispatch(node, () -> {
-                    if (node.isUp(incarnation)) {
-                        disk(node).close();
-                        end(node, incarnation);
-                    }
-                }));
+        after(0, node, () -> {
+            disk(node).close();
+            end(node, incarnation);
+        });
     }
 
     private void end(SimNode node, int incarnation) {

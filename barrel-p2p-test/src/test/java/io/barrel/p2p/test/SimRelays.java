@@ -44,25 +44,17 @@ final class SimRelays {
     /** A node needs a link over others. */
     void connect(SimNode node, NodeId peer, Route route) {
         SimNode to = network.find(peer);
-        int incarnation = node.incarnation();
         long due = to == null ? 0 : 3L * route.nodes().size() * paths.delay(node, to);
-        network.after(
-                due,
-                () -> network.dispatch(node, () -> {
-                    if (!node.isUp(incarnation)) {
-                        return;
-                    }
-                    if (to != null && node.link(peer) == null && isUsable(route) && !links.refuses(node, to)) {
-                        establish(node, to, route);
-                    }
-                    if (to != null && node.link(peer) != null) {
-                        network.linked(node, to);
-                    } else {
-                        network.after(
-                                links.dialTimeout(),
-                                () -> network.dispatch(node, () -> links.connectFailed(node, peer)));
-                    }
-                }));
+        network.after(due, node, () -> {
+            if (to != null && node.link(peer) == null && isUsable(route) && !links.refuses(node, to)) {
+                establish(node, to, route);
+            }
+            if (to != null && node.link(peer) != null) {
+                network.linked(node, to);
+            } else {
+                network.after(links.dialTimeout(), () -> network.dispatch(node, () -> links.connectFailed(node, peer)));
+            }
+        });
     }
 
     private void establish(SimNode node, SimNode to, Route route) {
