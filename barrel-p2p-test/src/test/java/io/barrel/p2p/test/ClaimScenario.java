@@ -3,7 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimOptions;
@@ -46,7 +46,7 @@ final class ClaimScenario extends FullStackScenario {
             }
 
             @Override
-            public void refused(int node, NodeOutput.Refused refused) {
+            public void refused(int node, RefusedUpdate refused) {
                 laws.refused(node, refused);
             }
 

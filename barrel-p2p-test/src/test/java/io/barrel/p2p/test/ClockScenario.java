@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -28,7 +28,7 @@ final class ClockScenario extends FullStackScenario {
     private static final class Invariants extends EventInvariants {
 
         @Override
-        public void refused(int node, NodeOutput.Refused refused) {
+        public void refused(int node, RefusedUpdate refused) {
             if (refused.refusal() != Refusal.CLOCK_SKEW) {
                 super.refused(node, refused);
             }

@@ -2,7 +2,7 @@ package io.barrel.p2p.test;
 
 import static io.barrel.p2p.test.NodeSelector.node;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
@@ -467,10 +467,10 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     @Override
-    public void handedOver(int index, NodeOutput.HandedOver result) {
+    public void handedOver(int index, HandOverResult result) {
         addToTrace("n" + index + " " + result);
         nodes(node -> node.index == index)
-                .forEach(node -> node.handedOver = result.outcome() == NodeOutput.HandedOver.Outcome.TAKEN);
+                .forEach(node -> node.handedOver = result.outcome() == HandOverResult.Outcome.TAKEN);
     }
 
     @Override

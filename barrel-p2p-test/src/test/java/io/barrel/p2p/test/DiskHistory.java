@@ -1,7 +1,7 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.state.map.MapsReplica;
@@ -36,7 +36,7 @@ final class DiskHistory {
     }
 
     /** A change is written at that true time, so it was made no later, whatever its timestamp says. */
-    void written(NodeOutput.Persist change, long now) {
+    void written(EntryChange change, long now) {
         EntryName key = key(change.key().toStringUtf8());
         ReplicaEntry entry = change.entry();
         if (entry == null) {

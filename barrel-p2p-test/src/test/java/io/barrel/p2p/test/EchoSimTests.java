@@ -5,7 +5,7 @@ import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ class EchoSimTests {
     private static final int RESTARTED = 5;
     private static final int BROADCASTS = 20;
 
-    private final List<NodeOutput.Refused> refused = new ArrayList<>();
+    private final List<RefusedUpdate> refused = new ArrayList<>();
     private final List<Broadcast> deliveredAgain = new ArrayList<>();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(4)
@@ -35,7 +35,7 @@ class EchoSimTests {
         cluster.settle(Duration.ofSeconds(1)).crash(node(RESTARTED));
         cluster.protocols().listen(new SimProtocols.Listener() {
             @Override
-            public void refused(int node, NodeOutput.Refused what) {
+            public void refused(int node, RefusedUpdate what) {
                 refused.add(what);
             }
 
@@ -48,7 +48,7 @@ class EchoSimTests {
         });
         cluster.start(node(RESTARTED)).settle(Duration.ofMinutes(1));
 
-        assertThat(refused).extracting(NodeOutput.Refused::refusal).containsOnly(Refusal.ECHO);
+        assertThat(refused).extracting(RefusedUpdate::refusal).containsOnly(Refusal.ECHO);
         // Besides those, what it published about itself.
         assertThat(refused).hasSizeGreaterThanOrEqualTo(BROADCASTS);
         assertThat(deliveredAgain).isEmpty();

@@ -9,7 +9,7 @@ import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.event.ServiceUnregistered;
 import io.barrel.p2p.event.ServiceUpdated;
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -117,7 +117,7 @@ class EventInvariants implements SimProtocols.Listener {
     }
 
     @Override
-    public void refused(int node, NodeOutput.Refused refused) {
+    public void refused(int node, RefusedUpdate refused) {
         if (refused.refusal() != Refusal.ECHO) {
             violation(node, "refused " + refused);
         }

@@ -9,10 +9,10 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.base.proto.RosterProto;
 import io.barrel.p2p.internal.base.proto.SessionProto;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.protocol.swim.RosterBroadcast;
@@ -72,7 +72,7 @@ class HostileMemberTests {
             }
 
             @Override
-            public void refused(int node, NodeOutput.Refused refused) {
+            public void refused(int node, RefusedUpdate refused) {
                 refusals.merge(refused.refusal(), 1, Integer::sum);
             }
         });

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.Peer;
@@ -96,10 +96,10 @@ class MapSimTests {
 
     @Test
     void malformedUpdatesAreRefused() {
-        List<NodeOutput.Refused> refused = new ArrayList<>();
+        List<RefusedUpdate> refused = new ArrayList<>();
         cluster.protocols().listen(new SimProtocols.Listener() {
             @Override
-            public void refused(int node, NodeOutput.Refused what) {
+            public void refused(int node, RefusedUpdate what) {
                 refused.add(what);
             }
         });
@@ -113,9 +113,9 @@ class MapSimTests {
                 Map.of(),
                 0);
         cluster.protocols().inject(4, new NodeInput.Received(liar, new GossipFrame(0, junk)));
-        assertThat(refused).isNotEmpty().allSatisfy(what -> {
-            assertThat(what.refusal()).isEqualTo(Refusal.MALFORMED);
-            assertThat(what.kind()).contains("barrel_p2p:map:" + MAP);
+        assertThat(refused).isNotEmpty().allSatisfy(update -> {
+            assertThat(update.refusal()).isEqualTo(Refusal.MALFORMED);
+            assertThat(update.what()).contains("barrel_p2p:map:" + MAP);
         });
     }
 }

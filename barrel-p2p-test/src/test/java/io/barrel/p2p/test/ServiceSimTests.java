@@ -12,10 +12,10 @@ import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.event.ServiceUnregistered;
 import io.barrel.p2p.event.ServiceUpdated;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -53,7 +53,7 @@ class ServiceSimTests {
     private static final class Recorder implements SimProtocols.Listener {
 
         private final Map<String, Integer> counts = new TreeMap<>();
-        private final List<NodeOutput.Refused> refused = new ArrayList<>();
+        private final List<RefusedUpdate> refused = new ArrayList<>();
 
         @Override
         public void event(int node, NodeEvent event) {
@@ -67,7 +67,7 @@ class ServiceSimTests {
         }
 
         @Override
-        public void refused(int node, NodeOutput.Refused what) {
+        public void refused(int node, RefusedUpdate what) {
             refused.add(what);
         }
     }
@@ -258,9 +258,7 @@ class ServiceSimTests {
         deliver(4, liar, entry);
         ReplicaEntry junk = new ReplicaEntry(ByteString.copyFromUtf8("junk"), entry.version(), ByteString.EMPTY);
         deliver(4, liar, junk);
-        assertThat(recorder.refused)
-                .extracting(NodeOutput.Refused::refusal)
-                .contains(Refusal.FORGED, Refusal.MALFORMED);
+        assertThat(recorder.refused).extracting(RefusedUpdate::refusal).contains(Refusal.FORGED, Refusal.MALFORMED);
         seconds(1);
         offeredEverywhereBy();
     }

@@ -1,7 +1,8 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.internal.node.EntryChange;
+import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
@@ -30,9 +31,9 @@ final class SimDisk implements StorageEffects {
     private final SimNode node;
     private final MemoryStore store = new MemoryStore();
     private final SplittableRandom random;
-    private List<NodeOutput.Persist> waiting = new ArrayList<>();
+    private List<EntryChange> waiting = new ArrayList<>();
     private List<Runnable> callers = new ArrayList<>();
-    private Consumer<NodeOutput.Persist> observer = change -> {};
+    private Consumer<EntryChange> observer = change -> {};
     private final List<ReplicaEntry> setAside = new ArrayList<>();
     private double failures;
 
@@ -48,7 +49,7 @@ final class SimDisk implements StorageEffects {
     }
 
     /** Replaces the observer, which receives each change when it has been written. */
-    void observe(Consumer<NodeOutput.Persist> newObserver) {
+    void observe(Consumer<EntryChange> newObserver) {
         observer = newObserver;
     }
 
@@ -101,7 +102,7 @@ final class SimDisk implements StorageEffects {
     }
 
     @Override
-    public void onHandedOver(NodeOutput.HandedOver result) {
+    public void onHandedOver(HandOverResult result) {
         network.onHandedOver(node);
         network.listener().handedOver(node.index(), result);
     }
@@ -124,7 +125,7 @@ final class SimDisk implements StorageEffects {
     }
 
     @Override
-    public void persist(NodeOutput.Persist change) {
+    public void persist(EntryChange change) {
         waiting.add(change);
         if (waiting.size() == 1) {
             writeAfter(LINGER_MILLIS + random.nextInt(MAX_WRITE_MILLIS));

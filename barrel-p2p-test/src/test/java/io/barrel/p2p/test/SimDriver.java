@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.node.MessageEffects;
 import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
@@ -16,6 +15,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.wire.NodeId;
@@ -172,7 +172,7 @@ record SimDriver(SimNetwork network, SimLinks links, SimNode node) implements No
     }
 
     @Override
-    public void onRefused(NodeOutput.Refused refused) {
+    public void onRefused(RefusedUpdate refused) {
         network.listener().refused(node.index(), refused);
     }
 

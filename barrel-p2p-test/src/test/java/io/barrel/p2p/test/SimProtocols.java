@@ -5,13 +5,14 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMap;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
@@ -59,7 +60,7 @@ public final class SimProtocols {
         default void event(int node, NodeEvent event) {}
 
         /** Something that another node sent was refused. */
-        default void refused(int node, NodeOutput.Refused refused) {}
+        default void refused(int node, RefusedUpdate refused) {}
 
         /** A replicated state has notified its clients. */
         default void notified(int node, StateNotice notice) {}
@@ -74,7 +75,7 @@ public final class SimProtocols {
         default void sync(int node, SyncNotice notice) {}
 
         /** The hand-over of a node that stops has ended. */
-        default void handedOver(int node, NodeOutput.HandedOver result) {}
+        default void handedOver(int node, HandOverResult result) {}
 
         /** A node noticed something about clocks. */
         default void clocks(int node, ClockSkewReport report) {}

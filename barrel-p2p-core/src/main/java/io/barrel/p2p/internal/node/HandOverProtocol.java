@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.node;
 
-import io.barrel.p2p.internal.node.NodeOutput.HandedOver.Outcome;
+import io.barrel.p2p.internal.node.HandOverResult.Outcome;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.roster.Member;
@@ -273,6 +273,6 @@ final class HandOverProtocol {
     private void end(Outcome outcome, @Nullable NodeId receiver) {
         active = false;
         effects.cancel(new NodeTimer.HandOver());
-        effects.storage().onHandedOver(new NodeOutput.HandedOver(outcome, receiver, new TreeMap<>(lacking)));
+        effects.storage().onHandedOver(new HandOverResult(outcome, receiver, new TreeMap<>(lacking)));
     }
 }

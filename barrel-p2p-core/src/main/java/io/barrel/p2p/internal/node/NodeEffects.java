@@ -11,6 +11,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.wire.NodeId;
@@ -114,7 +115,7 @@ public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
      */
     void onRevoked(NodeId revoked);
 
-    void onRefused(NodeOutput.Refused refused);
+    void onRefused(RefusedUpdate refused);
 
     /** A node violates the protocol: its link must end. */
     void onViolation(NodeId peer, String detail);

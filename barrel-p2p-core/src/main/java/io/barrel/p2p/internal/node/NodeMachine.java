@@ -23,6 +23,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.relay.RelayMessage;
 import io.barrel.p2p.internal.protocol.relay.RelayTimer;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -358,7 +359,7 @@ public final class NodeMachine {
                 states.onBroadcast(broadcast, context.now);
             }
         } catch (MalformedInputException e) {
-            effects.onRefused(new NodeOutput.Refused(
+            effects.onRefused(new RefusedUpdate(
                     broadcast.origin(),
                     "a broadcast to " + broadcast.topic() + ": " + e.getMessage(),
                     Refusal.MALFORMED));

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.swim.RosterCodec;
 import io.barrel.p2p.internal.protocol.swim.RosterInput;
@@ -84,7 +85,7 @@ final class NodeRoster {
         } else if (output instanceof RosterOutput.Ping ping) {
             context.effects.ping(ping.node());
         } else if (output instanceof RosterOutput.Refused refused) {
-            context.effects.onRefused(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            context.effects.onRefused(new RefusedUpdate(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class OriginValidator {
     private final NodeId self;
     private final Plumtree gossip;
     private final long cacheAgeMillis;
-    private final Consumer<NodeOutput.Refused> refusals;
+    private final Consumer<RefusedUpdate> refusals;
     private OptionalLong joinedAt = OptionalLong.empty();
 
     /**
@@ -29,7 +30,7 @@ final class OriginValidator {
      *
      * @param cacheAge how long peers keep broadcasts to pass them on
      */
-    OriginValidator(NodeId self, Plumtree gossip, Duration cacheAge, Consumer<NodeOutput.Refused> refusals) {
+    OriginValidator(NodeId self, Plumtree gossip, Duration cacheAge, Consumer<RefusedUpdate> refusals) {
         this.self = self;
         this.gossip = gossip;
         this.cacheAgeMillis = cacheAge.toMillis();
@@ -50,7 +51,7 @@ final class OriginValidator {
             gossip.handle(new GossipInput.Received(from, push), now);
             return;
         }
-        refusals.accept(new NodeOutput.Refused(from, "a broadcast in the name of " + push.origin(), refusal));
+        refusals.accept(new RefusedUpdate(from, "a broadcast in the name of " + push.origin(), refusal));
         if (refusal == Refusal.ECHO) {
             gossip.handle(new GossipInput.Echo(push.id()), now);
         }

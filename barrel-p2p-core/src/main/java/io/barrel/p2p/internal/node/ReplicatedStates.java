@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
@@ -389,7 +390,7 @@ final class ReplicatedStates {
         } else if (output instanceof ReplicaOutput.Keep keep) {
             context.effects
                     .storage()
-                    .persist(new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+                    .persist(new EntryChange(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput sync) {
             applySync(name, sync);
         } else if (output instanceof StateOutput.ScheduleWakeUp wake) {
@@ -403,8 +404,8 @@ final class ReplicatedStates {
             enqueue(order.command(), context.now);
         } else if (output instanceof StateOutput.CommandCompleted completed) {
             complete(completed.command(), completed.result());
-        } else if (output instanceof StateOutput.Refused refused) {
-            context.effects.onRefused(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+        } else if (output instanceof RefusedUpdate refused) {
+            context.effects.onRefused(refused);
         } else {
             others.accept(output);
         }

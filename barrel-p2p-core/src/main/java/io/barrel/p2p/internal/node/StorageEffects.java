@@ -10,7 +10,7 @@ import java.util.List;
 /** The {@link NodeEffects} of durable states. */
 public interface StorageEffects {
 
-    void persist(NodeOutput.Persist change);
+    void persist(EntryChange change);
 
     /** Answered by {@link SyncInput.DiskFlushed} when all changes until now are on disk. */
     void awaitDisk(String stateName, SyncOutput.AwaitDisk request);
@@ -23,7 +23,7 @@ public interface StorageEffects {
 
     void onSyncNotice(String stateName, SyncNotice notice);
 
-    void onHandedOver(NodeOutput.HandedOver result);
+    void onHandedOver(HandOverResult result);
 
     /** Called only if the node has a shared store. */
     void applyToSharedStore(String stateName, SharedStoreOutput output);

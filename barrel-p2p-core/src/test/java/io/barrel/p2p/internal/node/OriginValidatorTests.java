@@ -11,6 +11,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -30,7 +31,7 @@ class OriginValidatorTests {
     private static final long BEGIN = 500_000;
 
     private final List<ProtocolOutput> gossiped = new ArrayList<>();
-    private final List<NodeOutput.Refused> outputs = new ArrayList<>();
+    private final List<RefusedUpdate> outputs = new ArrayList<>();
     private final Plumtree gossip = new Plumtree(
             SELF,
             GossipConfig.DEFAULT,
@@ -49,7 +50,7 @@ class OriginValidatorTests {
     }
 
     private List<Refusal> refusals() {
-        return outputs.stream().map(NodeOutput.Refused::refusal).toList();
+        return outputs.stream().map(RefusedUpdate::refusal).toList();
     }
 
     private long delivered() {

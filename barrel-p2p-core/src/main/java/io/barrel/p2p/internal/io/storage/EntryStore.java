@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public interface EntryStore {
      *     again
      * @throws StoreException if they cannot be written now
      */
-    boolean write(Collection<NodeOutput.Persist> changes);
+    boolean write(Collection<EntryChange> changes);
 
     /**
      * Writes entries to a new file beside the store, which survives a power failure on return. The node never deletes

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ final class LoadedRows {
     private final Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
 
     /** The entries that won against another row of their key. */
-    private final List<NodeOutput.Persist> winners = new ArrayList<>();
+    private final List<EntryChange> winners = new ArrayList<>();
 
     private boolean sorted;
     private boolean damaged;
@@ -79,7 +79,7 @@ final class LoadedRows {
                 if (!of.get(i).key().equals(last.key())) {
                     of.set(kept++, of.get(i));
                 } else if (!damaged) {
-                    winners.add(new NodeOutput.Persist(stateName, last.key(), last));
+                    winners.add(new EntryChange(stateName, last.key(), last));
                 }
             }
             of.subList(kept, of.size()).clear();
@@ -88,7 +88,7 @@ final class LoadedRows {
     }
 
     /** The changes that remove the second row of each key that has two, as after a downgrade. */
-    List<NodeOutput.Persist> repairs() {
+    List<EntryChange> repairs() {
         entries();
         return winners;
     }

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.io.storage;
 
 import io.barrel.p2p.internal.io.disk.SecureFiles;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
@@ -59,7 +59,7 @@ final class SetAsideFiles {
     }
 
     /** Writes entries to a new file, which is never deleted; returns its name. */
-    Path entries(String software, Iterator<NodeOutput.Persist> entries) throws IOException, SQLException {
+    Path entries(String software, Iterator<EntryChange> entries) throws IOException, SQLException {
         Path to = unused("set-aside-");
         StagedFile.write(files, to, StagedFile.store(software, entries));
         return to;

@@ -2,7 +2,7 @@ package io.barrel.p2p.internal.io.storage;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.lang.reflect.InvocationTargetException;
@@ -221,12 +221,12 @@ final class SqliteDatabase implements AutoCloseable {
     }
 
     /** Writes changes, all or none. Returns how many entries with a key there are more than before. */
-    int write(Iterator<NodeOutput.Persist> changes) throws SQLException {
+    int write(Iterator<EntryChange> changes) throws SQLException {
         connection.setAutoCommit(false);
         prepared(CREATE_ARCHIVE).execute();
         int added = 0;
         while (changes.hasNext()) {
-            NodeOutput.Persist change = changes.next();
+            EntryChange change = changes.next();
             ReplicaEntry entry = change.entry();
             boolean archived = entry != null && entry.isArchived();
             boolean wasInOther = (archived ? active : archive).delete(change);
@@ -274,7 +274,7 @@ final class SqliteDatabase implements AutoCloseable {
         }
 
         /** Returns whether the key had a row. */
-        boolean delete(NodeOutput.Persist change) throws SQLException {
+        boolean delete(EntryChange change) throws SQLException {
             PreparedStatement statement = prepared(delete);
             statement.setString(1, change.stateName());
             statement.setBytes(2, change.key().toByteArray());

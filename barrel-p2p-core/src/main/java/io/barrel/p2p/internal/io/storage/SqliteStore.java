@@ -5,7 +5,7 @@ import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.internal.io.disk.FullDisk;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
@@ -207,7 +207,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     /** Writes changes that the start does not depend on. */
-    private void tryToAdd(Iterator<NodeOutput.Persist> changes) {
+    private void tryToAdd(Iterator<EntryChange> changes) {
         try {
             add(changes);
         } catch (SQLException | IOException e) {
@@ -217,7 +217,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     /** Opens the file before it counts, because the count begins at zero with a new file. */
-    private void add(Iterator<NodeOutput.Persist> changes) throws SQLException, IOException {
+    private void add(Iterator<EntryChange> changes) throws SQLException, IOException {
         long logBytes = LogMarker.logBytes(file);
         if (marked && logBytes == 0) {
             // SQLite would go on writing to the deleted log. Closing moves its content into the file.
@@ -294,7 +294,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     @Override
-    public synchronized boolean write(Collection<NodeOutput.Persist> changes) {
+    public synchronized boolean write(Collection<EntryChange> changes) {
         try {
             if (identity != null && !identity.equals(identity())) {
                 close();

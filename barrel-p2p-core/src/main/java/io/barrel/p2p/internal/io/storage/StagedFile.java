@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.io.storage;
 
 import io.barrel.p2p.internal.io.disk.SecureFiles;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -21,7 +21,7 @@ final class StagedFile {
     }
 
     /** A store with these entries. */
-    static Content store(String software, Iterator<NodeOutput.Persist> entries) {
+    static Content store(String software, Iterator<EntryChange> entries) {
         return staged -> {
             try (SqliteDatabase database = SqliteDatabase.openStaged(staged)) {
                 database.create(software);

@@ -4,7 +4,7 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.internal.io.disk.FullDisk;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
@@ -107,15 +107,15 @@ public final class StoreFiles {
     }
 
     /** The entries as changes, which are made one at a time. */
-    static Iterator<NodeOutput.Persist> changes(Map<String, List<ReplicaEntry>> byState, boolean withKeyless) {
-        Stream<NodeOutput.Persist> all = Stream.empty();
+    static Iterator<EntryChange> changes(Map<String, List<ReplicaEntry>> byState, boolean withKeyless) {
+        Stream<EntryChange> all = Stream.empty();
         // Not flatMap: its iterator buffers each inner stream.
         for (Map.Entry<String, List<ReplicaEntry>> state : byState.entrySet()) {
             all = Stream.concat(
                     all,
                     state.getValue().stream()
                             .filter(entry -> withKeyless || !entry.key().isEmpty())
-                            .map(entry -> new NodeOutput.Persist(state.getKey(), entry.key(), entry)));
+                            .map(entry -> new EntryChange(state.getKey(), entry.key(), entry)));
         }
         return all.iterator();
     }

@@ -147,7 +147,7 @@ public abstract class LwwState implements ReplicatedState {
         } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));
+            effects.emit(new RefusedUpdate(refused.from(), "an entry of " + name, refused.refusal()));
         } else if (output instanceof ReplicaOutput.Changed changed) {
             onChanged(changed.before(), changed.after());
         } else {

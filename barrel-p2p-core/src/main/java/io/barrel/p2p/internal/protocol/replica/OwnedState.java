@@ -221,7 +221,7 @@ public abstract class OwnedState implements ReplicatedState {
     }
 
     private void refuse(NodeId from, String what, Refusal refusal) {
-        effects.emit(new StateOutput.Refused(from, what, refusal));
+        effects.emit(new RefusedUpdate(from, what, refusal));
     }
 
     private void apply(ReplicaOutput output) {

@@ -2,8 +2,6 @@ package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
-import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
-import io.barrel.p2p.wire.NodeId;
 
 /** An action that a {@link ReplicatedState} asks for. */
 public sealed interface StateOutput extends ProtocolOutput
@@ -16,7 +14,7 @@ public sealed interface StateOutput extends ProtocolOutput
                 StateOutput.SubmitCommand,
                 StateOutput.ScheduleWakeUp,
                 StateOutput.LaterIncarnationSeen,
-                StateOutput.Refused {
+                RefusedUpdate {
 
     /** The result of a command. */
     record CommandCompleted(StateCommand command, CommandResult result) implements StateOutput {}
@@ -38,11 +36,4 @@ public sealed interface StateOutput extends ProtocolOutput
      * even later one.
      */
     record LaterIncarnationSeen(long incarnation) implements StateOutput {}
-
-    /**
-     * Something that another node sent was refused.
-     *
-     * @param what what was refused, for the log
-     */
-    record Refused(NodeId from, String what, Refusal refusal) implements StateOutput {}
 }

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.node.NodeFrames;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Declined;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -78,14 +78,14 @@ public final class RefusalReporter {
      *
      * @param clocksDiffer whether that is reported already, which explains entries dated in the future
      */
-    public void onRefused(NodeOutput.Refused refused, boolean clocksDiffer, long now) {
+    public void onRefused(RefusedUpdate refused, boolean clocksDiffer, long now) {
         statistics.refused(refused.refusal()).increment();
         boolean future = refused.refusal() == Refusal.CLOCK_SKEW;
         if (future && isTransient(now)) {
             return;
         }
         notifyPeer(refused, now);
-        String what = "Refused from " + refused.from() + ": " + LogSafeText.of(refused.kind());
+        String what = "Refused from " + refused.from() + ": " + LogSafeText.of(refused.what());
         log.atDebug()
                 .addKeyValue("peer", refused.from())
                 .addKeyValue("refusal", refused.refusal())
@@ -105,12 +105,12 @@ public final class RefusalReporter {
         return now - futureSince < CLOCK_GRACE;
     }
 
-    private void notifyPeer(NodeOutput.Refused refused, long now) {
+    private void notifyPeer(RefusedUpdate refused, long now) {
         String word = refused.refusal().label();
         if (ADVICE.containsKey(word)
                 && linked.test(refused.from())
                 && isDue(new RefusalKey(refused.from(), word), now)) {
-            String what = refused.kind();
+            String what = refused.what();
             String truncated = what.substring(0, Math.min(what.length(), Declined.MAX_TEXT));
             send.accept(refused.from(), NodeFrames.encode(new ReplicaFrame(REPLICA, new Declined(0, truncated, word))));
         }

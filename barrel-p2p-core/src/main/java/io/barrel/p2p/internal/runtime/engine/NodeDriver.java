@@ -23,7 +23,6 @@ import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.node.NodeFrames;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.node.NodePorts;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
@@ -35,6 +34,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
@@ -640,7 +640,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     @Override
-    public void onRefused(NodeOutput.Refused refused) {
+    public void onRefused(RefusedUpdate refused) {
         refusals.onRefused(refused, clocks.isSkewKnown(), loop.now());
     }
 

@@ -5,9 +5,10 @@ import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.EntryChange;
+import io.barrel.p2p.internal.node.HandOverResult;
+import io.barrel.p2p.internal.node.HandOverResult.Outcome;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
-import io.barrel.p2p.internal.node.NodeOutput.HandedOver.Outcome;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
@@ -65,7 +66,7 @@ final class SyncDriver implements StorageEffects {
     private @Nullable LoopCall<Void> handOver;
 
     /** How the hand-over to a peer has ended, while the shared store is still being written. */
-    private NodeOutput.@Nullable HandedOver handedOver;
+    private @Nullable HandOverResult handedOver;
 
     private boolean handOverLimited;
     private boolean storeOverdue;
@@ -169,7 +170,7 @@ final class SyncDriver implements StorageEffects {
     }
 
     @Override
-    public void persist(NodeOutput.Persist change) {
+    public void persist(EntryChange change) {
         store.enqueue(change);
         if (sharedStore != null && change.entry() != null && !change.key().isEmpty() && !change.deferrable()) {
             sharedStore.onChange();
@@ -177,12 +178,12 @@ final class SyncDriver implements StorageEffects {
     }
 
     @Override
-    public void onHandedOver(NodeOutput.HandedOver result) {
+    public void onHandedOver(HandOverResult result) {
         onSyncChanged.run();
         endHandOverToPeer(result);
     }
 
-    private void endHandOverToPeer(NodeOutput.HandedOver result) {
+    private void endHandOverToPeer(HandOverResult result) {
         handedOver = handedOver == null ? result : handedOver;
         endHandOver();
     }
@@ -190,7 +191,7 @@ final class SyncDriver implements StorageEffects {
     /** A shared store that fails is only waited for if this node has changes that neither it nor a peer has. */
     private void endHandOver() {
         LoopCall<Void> call = handOver;
-        NodeOutput.HandedOver result = handedOver;
+        HandOverResult result = handedOver;
         if (call == null) {
             return;
         }
@@ -221,7 +222,7 @@ final class SyncDriver implements StorageEffects {
                 && durableStates.get().completeNames().equals(DurableStates.NAMES)) {
             handOverLimited = true;
             loop.schedule(
-                    () -> endHandOverToPeer(new NodeOutput.HandedOver(Outcome.TIMED_OUT, null, Map.of())),
+                    () -> endHandOverToPeer(new HandOverResult(Outcome.TIMED_OUT, null, Map.of())),
                     HAND_OVER_BESIDE_STORE_MILLIS);
         }
     }

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
@@ -119,7 +119,7 @@ final class SyncLog {
                 "Start a node that has the rest.");
     }
 
-    void onHandedOver(NodeOutput.HandedOver result) {
+    void onHandedOver(HandOverResult result) {
         String counts = durableStates.get().counts();
         switch (result.outcome()) {
             case EMPTY -> log.atDebug().addKeyValue("node", self).log("There is nothing to hand over");
@@ -150,11 +150,11 @@ final class SyncLog {
      *
      * @param reconciled whether it also has what this node got from others
      */
-    void onStoredInDatabase(NodeOutput.HandedOver result, boolean reconciled) {
+    void onStoredInDatabase(HandOverResult result, boolean reconciled) {
         if (!reconciled
-                || result.outcome() == NodeOutput.HandedOver.Outcome.INCOMPLETE
+                || result.outcome() == HandOverResult.Outcome.INCOMPLETE
                 || result.recipient() != null
-                || result.outcome() == NodeOutput.HandedOver.Outcome.EMPTY) {
+                || result.outcome() == HandOverResult.Outcome.EMPTY) {
             onHandedOver(result);
         } else {
             log.atInfo()
@@ -166,8 +166,8 @@ final class SyncLog {
     }
 
     /** The shared store could not be reconciled. It has all changes of this node, unless a peer has taken over. */
-    void onDatabaseUnavailable(NodeOutput.HandedOver result) {
-        if (result.recipient() != null || result.outcome() == NodeOutput.HandedOver.Outcome.EMPTY) {
+    void onDatabaseUnavailable(HandOverResult result) {
+        if (result.recipient() != null || result.outcome() == HandOverResult.Outcome.EMPTY) {
             onHandedOver(result);
         } else {
             failed(

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.io.storage.SqliteStore;
 import io.barrel.p2p.internal.io.storage.StoredEntries;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreStatus;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ public final class OpenedStore {
     /** Deletes the entries of the states, all or none, so that the node starts as with an empty disk. */
     void clear() {
         store.write(DurableStates.NAMES.stream()
-                .flatMap(name -> entries(name).stream().map(entry -> new NodeOutput.Persist(name, entry.key(), null)))
+                .flatMap(name -> entries(name).stream().map(entry -> new EntryChange(name, entry.key(), null)))
                 .toList());
         content.set(store.load());
         status.loaded(status.damaged().orElse(null), store.entries(), store.bytes());

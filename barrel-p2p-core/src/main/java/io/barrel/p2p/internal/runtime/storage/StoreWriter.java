@@ -5,8 +5,8 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.io.storage.StoredEntries;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
@@ -138,13 +138,13 @@ public final class StoreWriter {
     }
 
     /** An entry has changed. */
-    public void enqueue(NodeOutput.Persist change) {
+    public void enqueue(EntryChange change) {
         WriteBatch pending = commits.pending();
         boolean onDisk = deferred.removeKeyOf(change);
         if (change.deferrable() && !pending.hasKeyOf(change)) {
             deferred.add(change);
         } else {
-            pending.add(onDisk ? new NodeOutput.Persist(change.stateName(), change.key(), change.entry()) : change);
+            pending.add(onDisk ? new EntryChange(change.stateName(), change.key(), change.entry()) : change);
         }
         commits.schedule();
     }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.runtime.storage;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
 
-    private final Map<RowKey, NodeOutput.Persist> changes = new LinkedHashMap<>();
+    private final Map<RowKey, EntryChange> changes = new LinkedHashMap<>();
     private final Set<String> stateNames = new HashSet<>();
     private final Deque<SetAsideEntries> toSetAside = new ConcurrentLinkedDeque<>();
 
@@ -36,40 +36,39 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
 
     private record RowKey(String stateName, ByteString key) {}
 
-    void add(NodeOutput.Persist change) {
+    void add(EntryChange change) {
         RowKey rowKey = new RowKey(change.stateName(), change.key());
-        NodeOutput.Persist before = changes.get(rowKey);
+        EntryChange before = changes.get(rowKey);
         boolean isNew = before == null ? change.isNew() : before.isNew();
         bytes -= before == null ? 0 : bytes(before);
         if (isNew && change.entry() == null) {
             changes.remove(rowKey);
         } else {
-            changes.put(rowKey, new NodeOutput.Persist(change.stateName(), change.key(), change.entry(), isNew));
+            changes.put(rowKey, new EntryChange(change.stateName(), change.key(), change.entry(), isNew));
             bytes += bytes(change);
         }
         stateNames.add(change.stateName());
     }
 
-    private static long bytes(NodeOutput.Persist change) {
+    private static long bytes(EntryChange change) {
         return change.entry() == null ? change.key().size() : change.entry().bytes();
     }
 
     /** Whether it has a change of the same key. */
-    boolean hasKeyOf(NodeOutput.Persist change) {
+    boolean hasKeyOf(EntryChange change) {
         return changes.containsKey(new RowKey(change.stateName(), change.key()));
     }
 
     /** Removes its change of the same key; returns whether there was one. */
-    boolean removeKeyOf(NodeOutput.Persist change) {
-        NodeOutput.Persist before =
-                changes.isEmpty() ? null : changes.remove(new RowKey(change.stateName(), change.key()));
+    boolean removeKeyOf(EntryChange change) {
+        EntryChange before = changes.isEmpty() ? null : changes.remove(new RowKey(change.stateName(), change.key()));
         bytes -= before == null ? 0 : bytes(before);
         return before != null;
     }
 
     /** Moves its oldest changes to another batch, at most that many. */
     void moveTo(WriteBatch other, int max) {
-        for (NodeOutput.Persist change : changes.values().stream().limit(max).toList()) {
+        for (EntryChange change : changes.values().stream().limit(max).toList()) {
             removeKeyOf(change);
             other.add(change);
         }
@@ -105,7 +104,7 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
     }
 
     /** The changes. The result must not be used while more are added. */
-    Collection<NodeOutput.Persist> changes() {
+    Collection<EntryChange> changes() {
         return changes.values();
     }
 }

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -284,7 +285,7 @@ public final class EvictionReplica implements ReplicatedState {
         } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new RefusedUpdate(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }

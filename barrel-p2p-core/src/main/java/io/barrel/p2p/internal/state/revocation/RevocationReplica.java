@@ -4,6 +4,7 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -129,7 +130,7 @@ public final class RevocationReplica implements ReplicatedState {
         } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new StateOutput.Refused(refused.from(), "a revocation", refused.refusal()));
+            effects.emit(new RefusedUpdate(refused.from(), "a revocation", refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.ImportCommand;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -367,7 +368,7 @@ public final class ScheduleReplica implements DurableState {
         } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new RefusedUpdate(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barrel.p2p.internal.io.disk.FastTempDir;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
 import io.barrel.p2p.store.StoreStatus;
@@ -39,7 +39,7 @@ class ArchiveTests {
     }
 
     /** Returns how many entries the store counts afterwards. */
-    private long write(NodeOutput.Persist... changes) {
+    private long write(EntryChange... changes) {
         SqliteStore store = store();
         store.load();
         assertThat(store.write(List.of(changes))).isTrue();

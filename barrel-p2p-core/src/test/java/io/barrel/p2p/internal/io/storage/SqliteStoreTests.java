@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.io.disk.FastTempDir;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.testsupport.HostFeature;
 import io.barrel.testsupport.Requires;
@@ -60,7 +60,7 @@ class SqliteStoreTests {
         return store(List.of());
     }
 
-    private void write(NodeOutput.Persist... changes) {
+    private void write(EntryChange... changes) {
         SqliteStore store = store();
         assertThat(store.write(List.of(changes))).isTrue();
         store.close();
@@ -270,10 +270,10 @@ class SqliteStoreTests {
 
     @Test
     void damageAtAnyPlaceIsNoticedOrHarmless() throws IOException {
-        List<NodeOutput.Persist> all = IntStream.range(0, 200)
+        List<EntryChange> all = IntStream.range(0, 200)
                 .mapToObj(i -> keep("key " + i, i, "value ".repeat(i * 3)))
                 .toList();
-        write(all.toArray(new NodeOutput.Persist[0]));
+        write(all.toArray(new EntryChange[0]));
         byte[] whole = Files.readAllBytes(file());
         Set<ReplicaEntry> written = new HashSet<>();
         all.forEach(change -> written.add(Objects.requireNonNull(change.entry())));

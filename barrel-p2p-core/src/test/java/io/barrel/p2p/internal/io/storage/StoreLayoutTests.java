@@ -6,7 +6,7 @@ import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.io.disk.FastTempDir;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class StoreLayoutTests {
     private long bytesEach(int count, Function<String, ReplicaEntry> entries) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         SqliteStore store = store();
-        List<NodeOutput.Persist> changes = new ArrayList<>();
+        List<EntryChange> changes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             changes.add(keep(STATE_NAME, entries.apply("carts/" + new UUID(random.nextLong(), random.nextLong()))));
         }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 
@@ -23,15 +23,15 @@ public final class TestEntries {
         return new ReplicaEntry(previous.key(), previous.version(), null);
     }
 
-    public static NodeOutput.Persist keep(String key, long version, String value) {
+    public static EntryChange keep(String key, long version, String value) {
         return keep(STATE_NAME, entry(key, version, value));
     }
 
-    public static NodeOutput.Persist keep(String stateName, ReplicaEntry entry) {
-        return new NodeOutput.Persist(stateName, entry.key(), entry);
+    public static EntryChange keep(String stateName, ReplicaEntry entry) {
+        return new EntryChange(stateName, entry.key(), entry);
     }
 
-    public static NodeOutput.Persist remove(String key) {
-        return new NodeOutput.Persist(STATE_NAME, ByteString.copyFromUtf8(key), null);
+    public static EntryChange remove(String key) {
+        return new EntryChange(STATE_NAME, ByteString.copyFromUtf8(key), null);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.base.framing.Frame;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.node.NodeFrames;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Declined;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -35,8 +35,8 @@ class RefusalReporterTests {
     @Test
     void linkedPeerIsNotifiedAtIntervalsOfWhatWasRefusedAndWhy() {
         for (long now = 0; now <= RefusalReporter.REPEAT_MILLIS; now += 60_000) {
-            refusals.onRefused(new NodeOutput.Refused(A, "an entry of the roster", Refusal.FULL), false, now);
-            refusals.onRefused(new NodeOutput.Refused(FAR, "an entry of the roster", Refusal.FULL), false, now);
+            refusals.onRefused(new RefusedUpdate(A, "an entry of the roster", Refusal.FULL), false, now);
+            refusals.onRefused(new RefusedUpdate(FAR, "an entry of the roster", Refusal.FULL), false, now);
         }
 
         assertThat(sent)
@@ -49,7 +49,7 @@ class RefusalReporterTests {
     @Test
     void whatOnlyThisNodeCanJudgeIsNotReported() {
         for (Refusal refusal : List.of(Refusal.FORGED, Refusal.ECHO, Refusal.BUSY)) {
-            refusals.onRefused(new NodeOutput.Refused(A, "an entry", refusal), false, 0);
+            refusals.onRefused(new RefusedUpdate(A, "an entry", refusal), false, 0);
         }
 
         assertThat(sent).isEmpty();
@@ -70,7 +70,7 @@ class RefusalReporterTests {
 
     @Test
     void futureEntriesAreReportedIfTheyPersistWithoutKnownClockSkew() {
-        NodeOutput.Refused future = new NodeOutput.Refused(A, "an entry", Refusal.CLOCK_SKEW);
+        RefusedUpdate future = new RefusedUpdate(A, "an entry", Refusal.CLOCK_SKEW);
 
         refusals.onRefused(future, false, 0);
         refusals.onRefused(future, false, 59_999);

@@ -10,8 +10,8 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.io.storage.StoredEntries;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
@@ -54,7 +54,7 @@ class StoreWriterTests {
     /** Notes each transaction, unless it is to fail. */
     private static final class Transactions implements EntryStore {
 
-        final List<List<NodeOutput.Persist>> written = new ArrayList<>();
+        final List<List<EntryChange>> written = new ArrayList<>();
 
         @Nullable
         StoreException failure;
@@ -75,7 +75,7 @@ class StoreWriterTests {
         }
 
         @Override
-        public boolean write(Collection<NodeOutput.Persist> changes) {
+        public boolean write(Collection<EntryChange> changes) {
             if (failure != null) {
                 throw failure;
             }
@@ -142,8 +142,8 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
     }
 
-    private static NodeOutput.Persist swept(String key) {
-        return new NodeOutput.Persist(STATE_NAME, ByteString.copyFromUtf8(key), null, false, true);
+    private static EntryChange swept(String key) {
+        return new EntryChange(STATE_NAME, ByteString.copyFromUtf8(key), null, false, true);
     }
 
     @Test
@@ -254,8 +254,8 @@ class StoreWriterTests {
     }
 
     private void enqueueToMap(String key) {
-        NodeOutput.Persist change = keep(key, 1, "one");
-        writer.enqueue(new NodeOutput.Persist(MapsReplica.NAME, change.key(), change.entry()));
+        EntryChange change = keep(key, 1, "one");
+        writer.enqueue(new EntryChange(MapsReplica.NAME, change.key(), change.entry()));
     }
 
     @Test
@@ -424,9 +424,9 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
     }
 
-    private static NodeOutput.Persist added(String key) {
+    private static EntryChange added(String key) {
         ReplicaEntry entry = entry(key, 1, "one");
-        return new NodeOutput.Persist(STATE_NAME, entry.key(), entry, true);
+        return new EntryChange(STATE_NAME, entry.key(), entry, true);
     }
 
     @Test

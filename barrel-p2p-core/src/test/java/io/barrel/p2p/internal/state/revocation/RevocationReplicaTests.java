@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
@@ -60,8 +61,8 @@ class RevocationReplicaTests {
 
     private List<Refusal> refused() {
         return outputs.stream()
-                .filter(StateOutput.Refused.class::isInstance)
-                .map(output -> ((StateOutput.Refused) output).refusal())
+                .filter(RefusedUpdate.class::isInstance)
+                .map(output -> ((RefusedUpdate) output).refusal())
                 .toList();
     }
 

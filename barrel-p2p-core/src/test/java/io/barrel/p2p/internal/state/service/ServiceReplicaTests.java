@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -190,8 +191,8 @@ class ServiceReplicaTests {
         receive(X, timestamp(EPOCH + 61_000), timestamp(EPOCH), true);
         assertThat(lookup()).isEmpty();
         assertThat(outputs)
-                .filteredOn(StateOutput.Refused.class::isInstance)
-                .extracting(output -> ((StateOutput.Refused) output).refusal())
+                .filteredOn(RefusedUpdate.class::isInstance)
+                .extracting(output -> ((RefusedUpdate) output).refusal())
                 .containsExactly(Refusal.CLOCK_SKEW, Refusal.CLOCK_SKEW);
     }
 

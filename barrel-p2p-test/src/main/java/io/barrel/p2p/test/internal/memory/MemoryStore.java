@@ -3,7 +3,7 @@ package io.barrel.p2p.test.internal.memory;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.io.storage.StoreFiles;
 import io.barrel.p2p.internal.io.storage.StoredEntries;
-import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException;
@@ -58,13 +58,13 @@ public final class MemoryStore implements EntryStore {
     }
 
     @Override
-    public synchronized boolean write(Collection<NodeOutput.Persist> changes) {
+    public synchronized boolean write(Collection<EntryChange> changes) {
         throwIfFaulty();
         if (lost) {
             lost = false;
             return false;
         }
-        for (NodeOutput.Persist change : changes) {
+        for (EntryChange change : changes) {
             Map<ByteString, ReplicaEntry> part =
                     parts.computeIfAbsent(change.stateName(), key -> new LinkedHashMap<>());
             ReplicaEntry entry = change.entry();
