@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -21,7 +20,7 @@ class CommandTests {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final NodeMachine machine =
             TestNodes.node(1, () -> 1_700_000_000_000L, new SplittableRandom(1), outputs::add);
 

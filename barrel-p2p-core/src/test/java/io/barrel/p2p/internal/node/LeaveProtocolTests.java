@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
@@ -28,7 +27,7 @@ class LeaveProtocolTests {
     private static final long WALL = 1_767_225_600_000L;
     private static final long INCARNATION = WALL << 16;
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final NodeMachine machine = TestNodes.node(INCARNATION, () -> WALL, new SplittableRandom(3), outputs::add);
     private long now = 1_000;
 

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.protocol.replica.MapCommand;
@@ -29,7 +28,7 @@ class NodeClockTests {
     private static final NodeId PEER = NodeId.of("peer@h");
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private long ahead = HOUR;
     private long now;
     private final NodeMachine machine =

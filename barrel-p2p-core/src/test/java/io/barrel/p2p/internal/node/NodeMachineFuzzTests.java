@@ -15,7 +15,6 @@ import io.barrel.p2p.internal.base.framing.Protocols;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
@@ -66,7 +65,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
 
     private static final NodeId FAR = NodeId.of("far@h");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Set<ProtocolTimer> timers = new LinkedHashSet<>();
     private final Set<NodeId> linked = new HashSet<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
@@ -281,7 +280,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
     }
 
     private void applyOutputs() {
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 assertThat(deliver.delivery().message().address()).isEqualTo(ADDRESS);
             } else if (output instanceof RecordingEffects.Send send) {

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.GossipConfig;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
@@ -30,7 +29,7 @@ class OriginValidatorTests {
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final long BEGIN = 500_000;
 
-    private final List<ProtocolOutput> gossiped = new ArrayList<>();
+    private final List<Object> gossiped = new ArrayList<>();
     private final List<RefusedUpdate> outputs = new ArrayList<>();
     private final Plumtree gossip = new Plumtree(
             SELF,

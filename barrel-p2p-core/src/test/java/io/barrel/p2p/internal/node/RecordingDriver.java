@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.protocol.IoEffects;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
@@ -17,13 +16,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Records messages and timers as {@link RecordingEffects} does, and the effects below. Ignores all others. */
-interface RecordingDriver extends NodeEffects, MessageEffects, StorageEffects, Consumer<ProtocolOutput> {
+interface RecordingDriver extends NodeEffects, MessageEffects, StorageEffects, Consumer<Object> {
 
-    record LeaveCompleted() implements ProtocolOutput {}
+    record LeaveCompleted() {}
 
-    record ClockSetBack(long incarnation, long aheadMillis) implements ProtocolOutput {}
+    record ClockSetBack(long incarnation, long aheadMillis) {}
 
-    static NodeEffects create(Consumer<ProtocolOutput> outputs) {
+    static NodeEffects create(Consumer<Object> outputs) {
         Map<Class<?>, Object> delegates =
                 Map.of(Consumer.class, outputs, IoEffects.class, new RecordingEffects<>(outputs));
         InvocationHandler handler = (proxy, method, arguments) -> {

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -71,17 +70,12 @@ final class TestNodes {
     private TestNodes() {}
 
     /** A node without links. */
-    static NodeMachine node(
-            long incarnation, LongSupplier wall, RandomGenerator random, Consumer<ProtocolOutput> outputs) {
+    static NodeMachine node(long incarnation, LongSupplier wall, RandomGenerator random, Consumer<Object> outputs) {
         return node(incarnation, wall, ALONE, random, outputs);
     }
 
     static NodeMachine node(
-            long incarnation,
-            LongSupplier wall,
-            NodeLinks links,
-            RandomGenerator random,
-            Consumer<ProtocolOutput> outputs) {
+            long incarnation, LongSupplier wall, NodeLinks links, RandomGenerator random, Consumer<Object> outputs) {
         NodePorts ports = new NodePorts(
                 node -> 0,
                 links,

@@ -5,11 +5,10 @@ import io.barrel.p2p.wire.Peer;
 import java.util.function.Consumer;
 
 /** Turns each effect of a machine into a value, and passes it on in order with what the machine emits. */
-public record RecordingEffects<M, T, O extends ProtocolOutput>(Consumer<ProtocolOutput> recorded)
-        implements Effects<M, T, O> {
+public record RecordingEffects<M, T, O>(Consumer<Object> recorded) implements Effects<M, T, O> {
 
     /** A message was sent, on a data lane or on {@link #CONTROL}. */
-    public record Send(NodeId to, int lane, Object message) implements ProtocolOutput {
+    public record Send(NodeId to, int lane, Object message) {
 
         /** In place of a lane: the control stream. */
         public static final int CONTROL = -1;
@@ -24,10 +23,10 @@ public record RecordingEffects<M, T, O extends ProtocolOutput>(Consumer<Protocol
     }
 
     /** A link was asked for. */
-    public record Connect(Peer peer) implements ProtocolOutput {}
+    public record Connect(Peer peer) {}
 
     /** A timer was set. */
-    public record Schedule(Object timer, long delayMillis) implements ProtocolOutput {
+    public record Schedule(Object timer, long delayMillis) {
 
         public <T> T timer(Class<T> type) {
             return type.cast(timer);
@@ -35,7 +34,7 @@ public record RecordingEffects<M, T, O extends ProtocolOutput>(Consumer<Protocol
     }
 
     /** A timer was cancelled. */
-    public record Cancel(Object timer) implements ProtocolOutput {}
+    public record Cancel(Object timer) {}
 
     @Override
     public void send(NodeId to, M message) {

@@ -1,10 +1,9 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 
 /** An action that the membership machine asks for. */
-public sealed interface MembershipOutput extends ProtocolOutput {
+public sealed interface MembershipOutput {
 
     /** Search for a contact; ends in {@link MembershipInput.ContactReached} or {@link MembershipInput.NoContact}. */
     record SeekContact() implements MembershipOutput {}

@@ -1,12 +1,11 @@
 package io.barrel.p2p.internal.protocol.plumtree;
 
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 
 /** An action that the Plumtree machine asks for. */
-public sealed interface GossipOutput extends ProtocolOutput {
+public sealed interface GossipOutput {
 
     /** Deliver a broadcast to the subscribers of this node. Once for each broadcast. */
     record Deliver(MessageId id, Broadcast broadcast) implements GossipOutput {}

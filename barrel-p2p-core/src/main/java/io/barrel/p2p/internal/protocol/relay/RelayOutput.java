@@ -1,14 +1,13 @@
 package io.barrel.p2p.internal.protocol.relay;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An action that {@link RelayManager} ask for. */
-public sealed interface RelayOutput extends ProtocolOutput {
+public sealed interface RelayOutput {
 
     /**
      * Link to a node over other nodes.

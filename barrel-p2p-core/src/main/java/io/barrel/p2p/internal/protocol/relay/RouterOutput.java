@@ -1,11 +1,10 @@
 package io.barrel.p2p.internal.protocol.relay;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 
 /** An action that a {@link Router} asks for. */
-sealed interface RouterOutput extends ProtocolOutput {
+sealed interface RouterOutput {
 
     /** Link to a node directly, not over others; answered by {@code Connected}. */
     record LinkNeeded(NodeId node) implements RouterOutput {}

@@ -1,13 +1,12 @@
 package io.barrel.p2p.internal.protocol.replica;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a replica asks for. */
-public sealed interface ReplicaOutput extends ProtocolOutput
+public sealed interface ReplicaOutput
         permits ReplicaOutput.Broadcast, ReplicaOutput.Changed, ReplicaOutput.Keep, ReplicaOutput.Refused, SyncOutput {
 
     /** Broadcast entries that were written on this node. */

@@ -1,10 +1,9 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 
 /** An action that a {@link ReplicatedState} asks for. */
-public sealed interface StateOutput extends ProtocolOutput
+public sealed interface StateOutput
         permits ReplicaOutput.Broadcast,
                 ReplicaOutput.Keep,
                 SyncOutput,

@@ -1,12 +1,11 @@
 package io.barrel.p2p.internal.protocol.rpc;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 
 /** An action that an {@link Exchange} asks for. */
-public sealed interface ExchangeOutput extends ProtocolOutput {
+public sealed interface ExchangeOutput {
 
     /** Link to a node; answered by {@code Linked} or {@code ConnectFailed}. */
     record LinkNeeded(NodeId peer) implements ExchangeOutput {}

@@ -1,13 +1,12 @@
 package io.barrel.p2p.internal.protocol.swim;
 
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 
 /** An action that the roster machine asks for. */
-public sealed interface RosterOutput extends ProtocolOutput {
+public sealed interface RosterOutput {
 
     /** Broadcast to the roster's topic. */
     record Broadcast(RosterBroadcast broadcast) implements RosterOutput {}

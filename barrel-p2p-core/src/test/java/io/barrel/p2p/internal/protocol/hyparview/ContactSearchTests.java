@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.protocol.hyparview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,8 +9,8 @@ import org.junit.jupiter.api.Test;
 class ContactSearchTests {
 
     private static final MembershipInput NOBODY = new MembershipInput.NoContact();
-    private static final ProtocolOutput SEEK = new MembershipOutput.SeekContact();
-    private static final ProtocolOutput SEEK_UNKNOWN_CONTACT = new MembershipOutput.SeekUnknownContact();
+    private static final Object SEEK = new MembershipOutput.SeekContact();
+    private static final Object SEEK_UNKNOWN_CONTACT = new MembershipOutput.SeekUnknownContact();
 
     private final HyParViewFixture machine = HyParViewFixture.started();
 
@@ -55,7 +54,7 @@ class ContactSearchTests {
         assertThat(searchTimes.get(11) - searchTimes.get(10)).isBetween(225_000L, 375_000L);
     }
 
-    private long waitFor(ProtocolOutput output) {
+    private long waitFor(Object output) {
         long from = machine.now;
         do {
             machine.now += 50;

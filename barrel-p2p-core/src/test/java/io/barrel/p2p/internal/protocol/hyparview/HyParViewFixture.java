@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Neighbor.Priority;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -19,7 +18,7 @@ final class HyParViewFixture {
 
     static final Peer SELF = peer("self");
 
-    final List<ProtocolOutput> outputs = new ArrayList<>();
+    final List<Object> outputs = new ArrayList<>();
     final Map<NodeId, Long> rtts = new HashMap<>();
     final HyParView view;
     long now = 1_000;

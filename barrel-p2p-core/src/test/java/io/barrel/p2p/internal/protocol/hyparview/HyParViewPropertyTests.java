@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.protocol.hyparview;
 import static io.barrel.p2p.internal.protocol.hyparview.HyParViewFixture.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Neighbor.Priority;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -69,10 +68,10 @@ class HyParViewPropertyTests {
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 
-    private static List<ProtocolOutput> run(long seed) {
+    private static List<Object> run(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         HyParViewFixture machine = new HyParViewFixture(HyParViewConfig.DEFAULT);
-        List<ProtocolOutput> all = new ArrayList<>();
+        List<Object> all = new ArrayList<>();
         for (int i = 0; i < INPUTS; i++) {
             machine.handle(input(random, machine));
             all.addAll(machine.outputs);
@@ -91,7 +90,7 @@ class HyParViewPropertyTests {
         assertThat(views.passive()).hasSizeLessThanOrEqualTo(config.passiveSize());
         assertThat(machine.view.lostCount()).isLessThanOrEqualTo(11);
         assertThat(machine.view.pending()).isLessThanOrEqualTo(2 * config.activeSize() + 8);
-        for (ProtocolOutput output : machine.outputs) {
+        for (Object output : machine.outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 assertThat(linked).contains(send.to());
                 // Otherwise a node that gets it would end the link with this one.
@@ -145,7 +144,7 @@ class HyParViewPropertyTests {
     }
 
     private static MembershipInput timer(RandomGenerator random, HyParViewFixture machine) {
-        for (ProtocolOutput output : machine.outputs) {
+        for (Object output : machine.outputs) {
             if (output instanceof RecordingEffects.Schedule schedule && random.nextBoolean()) {
                 return new MembershipInput.TimerFired(schedule.timer(MembershipTimer.class));
             }
@@ -187,7 +186,7 @@ class HyParViewPropertyTests {
 
     /** Half of the time the edge of a proposal just sent, so that some are accepted. */
     private static long replyEdge(RandomGenerator random, HyParViewFixture machine, long otherwise) {
-        for (ProtocolOutput output : machine.outputs) {
+        for (Object output : machine.outputs) {
             if (random.nextBoolean()
                     && output instanceof RecordingEffects.Send send
                     && send.message() instanceof MembershipMessage.Neighbor proposal) {

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.plumtree;
 
 import io.barrel.p2p.gossip.GossipConfig;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
@@ -25,7 +24,7 @@ public final class PlumtreeFixture {
 
     public static final NodeId SELF = node("self");
 
-    final List<ProtocolOutput> outputs = new ArrayList<>();
+    final List<Object> outputs = new ArrayList<>();
     final Map<GossipTimer, Long> timers = new LinkedHashMap<>();
     final Set<NodeId> congested = new HashSet<>();
     final Plumtree plumtree;
@@ -78,7 +77,7 @@ public final class PlumtreeFixture {
         return new Announcement(id(number), round);
     }
 
-    private void on(ProtocolOutput output) {
+    private void on(Object output) {
         outputs.add(output);
         if (output instanceof RecordingEffects.Schedule schedule) {
             timers.put(schedule.timer(GossipTimer.class), now + schedule.delayMillis());
@@ -112,7 +111,7 @@ public final class PlumtreeFixture {
     /** Fires what is due within that time, in its order; outputs are those of all of it. */
     PlumtreeFixture advance(long millis) {
         long until = now + millis;
-        List<ProtocolOutput> all = new ArrayList<>();
+        List<Object> all = new ArrayList<>();
         for (Optional<GossipTimer> next = due(until); next.isPresent(); next = due(until)) {
             GossipTimer timer = next.get();
             now = timers.getOrDefault(timer, now);

@@ -6,7 +6,6 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.gossip.GossipStatus;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
 import io.barrel.p2p.wire.NodeId;
@@ -70,7 +69,7 @@ class PlumtreeFuzzTests {
         assertThat(status.cachedBytes()).isBetween(0L, CACHE);
         assertThat(status.cachedMessages()).isLessThanOrEqualTo(SeenIds.MAX_SIZE);
         assertThat(status.missing()).isLessThanOrEqualTo(MissingMessages.MIN_CAPACITY);
-        for (ProtocolOutput output : machine.outputs) {
+        for (Object output : machine.outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 GossipFrame frame = new GossipFrame(1, send.message(GossipMessage.class));
                 assertThat(GossipCodec.decode(GossipCodec.encode(frame))).contains(frame);

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.plumtree;
 
 import io.barrel.p2p.gossip.GossipConfig;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.wire.NodeId;
@@ -71,7 +70,7 @@ final class PlumtreeNet {
                     new RecordingEffects<>(this::on));
         }
 
-        private void on(ProtocolOutput output) {
+        private void on(Object output) {
             if (output instanceof RecordingEffects.Send send) {
                 send(send);
             } else if (output instanceof RecordingEffects.Schedule schedule) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -22,7 +21,7 @@ class PacketRelayTests {
     private static final ByteBuffer PACKET = ByteBuffer.wrap(new byte[] {1, 2, 3});
 
     private final StubRelayPorts nodes = new StubRelayPorts();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final List<Route> broken = new ArrayList<>();
     private PacketRelay relay = relayOf(R);
 

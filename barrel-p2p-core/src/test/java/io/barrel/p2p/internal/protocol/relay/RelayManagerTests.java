@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.protocol.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -24,7 +23,7 @@ class RelayManagerTests {
     private static final Route ROUTE = new Route(List.of(SELF, NEIGHBOUR, FAR.node()));
 
     private final StubRelayPorts nodes = new StubRelayPorts(FAR);
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final RelayManager relays = new RelayManager(
             SELF, RelayConfig.DEFAULT, nodes, new SplittableRandom(5), new RecordingEffects<>(outputs::add));
 
@@ -33,8 +32,8 @@ class RelayManagerTests {
         nodes.linked.add(NEIGHBOUR);
     }
 
-    private List<ProtocolOutput> taken() {
-        List<ProtocolOutput> taken = outputs.stream()
+    private List<Object> taken() {
+        List<Object> taken = outputs.stream()
                 .filter(output -> !(output instanceof RecordingEffects.Schedule))
                 .toList();
         outputs.clear();

@@ -7,7 +7,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -34,7 +33,7 @@ class RouterFuzzTests implements RouterPorts {
     private final Set<NodeId> linked = new LinkedHashSet<>();
     private final Set<NodeId> targets = new HashSet<>();
     private final Map<NodeId, Long> ids = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
 
     @Override
     public boolean isLinked(NodeId node) {
@@ -92,9 +91,9 @@ class RouterFuzzTests implements RouterPorts {
         } catch (MalformedInputException e) {
             assertThat(input).isInstanceOfAny(RouterInput.RequestReceived.class, RouterInput.ReplyReceived.class);
         }
-        List<ProtocolOutput> done = List.copyOf(outputs);
+        List<Object> done = List.copyOf(outputs);
         outputs.clear();
-        for (ProtocolOutput output : done) {
+        for (Object output : done) {
             if (output instanceof RecordingEffects.Send send) {
                 assertThat(RelayCodec.decode(RelayCodec.encode(send.message(RelayMessage.class))))
                         .contains(send.message(RelayMessage.class));

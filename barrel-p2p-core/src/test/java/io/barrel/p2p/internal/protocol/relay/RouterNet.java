@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.relay;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -104,7 +103,7 @@ final class RouterNet {
         }
     }
 
-    private void apply(NodeId at, ProtocolOutput output) {
+    private void apply(NodeId at, Object output) {
         if (output instanceof RecordingEffects.Send send) {
             sent.add(send.message(RelayMessage.class));
             deliver(at, send);

@@ -6,7 +6,6 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.entry;
 import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Received;
@@ -42,7 +41,7 @@ class HostileReplicaTests {
 
     private static final NodeId EVIL = node("evil");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Replica replica =
             new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
     private final List<ReplicaMessage> allSent = new ArrayList<>();
@@ -285,10 +284,10 @@ class HostileReplicaTests {
                     sends.get(sends.size() - 1).message(ReplicaEnvelope.class).message();
             ReplicaMessage message = random(random, random.nextInt(4) == 0 ? 5 : last.session(), last, entries);
             victim.handle(new Received(EVIL, message));
-            List<ProtocolOutput> outputs = victim.outputs.subList(before, victim.outputs.size());
+            List<Object> outputs = victim.outputs.subList(before, victim.outputs.size());
             assertThat(outputs.stream().filter(RecordingEffects.Send.class::isInstance))
                     .hasSizeLessThanOrEqualTo(1);
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
                     ReplicaFrame frame = new ReplicaFrame(
                             "r", send.message(ReplicaEnvelope.class).message());

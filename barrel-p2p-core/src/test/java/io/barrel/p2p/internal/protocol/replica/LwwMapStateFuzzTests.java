@@ -7,7 +7,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -22,7 +21,7 @@ class LwwMapStateFuzzTests {
     private static final String MAP = "m";
     private static final NodeId PEER = ReplicaNet.node("peer");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
     private long now;
 
@@ -50,7 +49,7 @@ class LwwMapStateFuzzTests {
                 state.handle(input(random, hostile), now);
                 assertThat(outputs).noneMatch(StateOutput.CommandCompleted.class::isInstance);
             }
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
                     lastSent = send.message(ReplicaEnvelope.class).message();
                 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Delta;
 import io.barrel.p2p.internal.protocol.replica.ReplicaNet.Node;
@@ -343,7 +342,7 @@ class LwwMapTests {
     @Test
     void futureEntriesAreRedatedAndLoseToOthers() {
         long[] wall = {EPOCH + 3_600_000};
-        List<ProtocolOutput> outputs = new ArrayList<>();
+        List<Object> outputs = new ArrayList<>();
         HybridClock clock = new HybridClock(() -> wall[0], Duration.ofMinutes(1));
         LwwMap map = new LwwMap(
                 ReplicaConfig.DEFAULT, node("a"), clock, new SplittableRandom(1), new RecordingEffects<>(outputs::add));

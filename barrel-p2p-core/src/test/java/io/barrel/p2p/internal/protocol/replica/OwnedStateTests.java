@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -26,7 +25,7 @@ class OwnedStateTests {
     private static final NodeId OTHER = NodeId.of("other@h");
     private static final ByteString VALUE = ByteString.copyFromUtf8("value");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private long wall = WALL;
     private @Nullable ByteString value = VALUE;
     private final Part state = new Part();

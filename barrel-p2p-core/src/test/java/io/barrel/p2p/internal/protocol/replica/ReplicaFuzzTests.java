@@ -7,7 +7,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -28,7 +27,7 @@ class ReplicaFuzzTests {
     private static final List<NodeId> PEERS =
             IntStream.range(0, 4).mapToObj(i -> ReplicaNet.node("p" + i)).toList();
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Map<ByteString, ReplicaEntry> model = new HashMap<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
 
@@ -70,7 +69,7 @@ class ReplicaFuzzTests {
 
     private void check(Replica replica, ReplicaInput input) {
         int sent = 0;
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 sent++;
                 lastSent = send.message(ReplicaEnvelope.class).message();

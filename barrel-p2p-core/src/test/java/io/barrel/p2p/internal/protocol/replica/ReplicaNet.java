@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.protocol.replica;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -76,7 +75,7 @@ final class ReplicaNet {
         final HybridClock clock;
         final LwwMap map;
         final Replica replica;
-        final List<ProtocolOutput> outputs = new ArrayList<>();
+        final List<Object> outputs = new ArrayList<>();
         final Map<ReplicaTimer, Long> timers = new HashMap<>();
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final List<ReplicaEntry> setAside = new ArrayList<>();
@@ -171,11 +170,11 @@ final class ReplicaNet {
             return content;
         }
 
-        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
+        <T> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
-        private void act(ProtocolOutput output) {
+        private void act(Object output) {
             outputs.add(output);
             if (output instanceof RecordingEffects.Send send) {
                 entriesSent += SyncMessages.entryCount(

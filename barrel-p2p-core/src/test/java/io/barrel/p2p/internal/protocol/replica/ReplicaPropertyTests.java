@@ -7,7 +7,6 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.node;
 import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Delta;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
@@ -194,7 +193,7 @@ class ReplicaPropertyTests {
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 
-    private static List<ProtocolOutput> run(long seed) {
+    private static List<Object> run(long seed) {
         ReplicaNet net = new ReplicaNet(seed);
         net.loss = 0.5;
         Node a = net.map("a");
@@ -208,7 +207,7 @@ class ReplicaPropertyTests {
             net.run(Duration.ofMillis(net.random.nextInt(3_000)));
         }
         net.run(Duration.ofMinutes(2));
-        List<ProtocolOutput> all = new ArrayList<>(a.outputs);
+        List<Object> all = new ArrayList<>(a.outputs);
         all.addAll(b.outputs);
         all.addAll(c.outputs);
         return all;

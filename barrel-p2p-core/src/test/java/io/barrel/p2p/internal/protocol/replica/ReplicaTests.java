@@ -8,7 +8,6 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.RecordingEffects.Cancel;
 import io.barrel.p2p.internal.protocol.RecordingEffects.Schedule;
@@ -347,7 +346,7 @@ class ReplicaTests {
 
     @Test
     void changeMayBeAnsweredWithAWriteAtOnce() {
-        List<ProtocolOutput> outputs = new ArrayList<>();
+        List<Object> outputs = new ArrayList<>();
         Replica[] replica = new Replica[1];
         replica[0] =
                 new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(output -> {

@@ -8,7 +8,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.framing.BufferPool;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.messaging.MessagingConfig;
@@ -38,7 +37,7 @@ class ExchangeFuzzTests implements ExchangePorts {
             MessagingFailure.UNREACHABLE,
             MessagingFailure.REMOTE_ERROR);
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final List<Delivery> delivered = new ArrayList<>();
     private final List<OutboundCall> calls = new ArrayList<>();
     private final Set<OutboundCall> ended = new HashSet<>();
@@ -181,9 +180,9 @@ class ExchangeFuzzTests implements ExchangePorts {
     }
 
     private void applyOutputs() {
-        List<ProtocolOutput> done = List.copyOf(outputs);
+        List<Object> done = List.copyOf(outputs);
         outputs.clear();
-        for (ProtocolOutput output : done) {
+        for (Object output : done) {
             if (output instanceof RecordingEffects.Send send) {
                 assertThat(MessageCodec.decode(MessageCodec.encode(send.message(MessageFrame.class))))
                         .contains(send.message(MessageFrame.class));

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.protocol.rpc;
 
 import io.barrel.p2p.internal.base.framing.BufferPool;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.messaging.Message;
@@ -59,7 +58,7 @@ final class ExchangeNet {
         final Set<String> slow = new LinkedHashSet<>();
         final Deque<Delivery> before = new ArrayDeque<>();
         final List<String> handled = new ArrayList<>();
-        final List<ProtocolOutput> outputs = new ArrayList<>();
+        final List<Object> outputs = new ArrayList<>();
         final Map<OutboundCall, String> ended = new LinkedHashMap<>();
         final Map<OutboundCall, Runnable> whenEnded = new HashMap<>();
 
@@ -72,7 +71,7 @@ final class ExchangeNet {
 
         /** Takes what is for handlers, and learns what became of calls, in place of the handlers here. */
         @Nullable
-        Consumer<ProtocolOutput> handling;
+        Consumer<Object> handling;
 
         final BufferPool pool = new BufferPool();
 
@@ -182,7 +181,7 @@ final class ExchangeNet {
                     : parts.stream().map(this::outcome).distinct().collect(Collectors.joining(","));
         }
 
-        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
+        <T> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
@@ -204,7 +203,7 @@ final class ExchangeNet {
             run(before.remove());
         }
 
-        private void act(ProtocolOutput output) {
+        private void act(Object output) {
             outputs.add(output);
             if (output instanceof RecordingEffects.Send send) {
                 capacity--;
@@ -399,7 +398,7 @@ final class ExchangeNet {
     }
 
     /** An output that may be kept when the exchange has gone on. */
-    static ProtocolOutput kept(ProtocolOutput output) {
+    static Object kept(Object output) {
         return output instanceof RecordingEffects.Send send
                 ? new RecordingEffects.Send(
                         send.to(), send.lane(), send.message(MessageFrame.class).onHeap())

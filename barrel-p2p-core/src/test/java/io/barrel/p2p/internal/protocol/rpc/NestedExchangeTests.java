@@ -4,7 +4,6 @@ import static io.barrel.p2p.internal.protocol.rpc.ExchangeNet.bytes;
 import static io.barrel.p2p.internal.protocol.rpc.ExchangeNet.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeNet.Node;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.RemoteErrorException;
@@ -100,7 +99,7 @@ class NestedExchangeTests {
             return send(from, task, null, () -> {});
         }
 
-        private void take(Node node, ProtocolOutput output) {
+        private void take(Node node, Object output) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 Deque<Delivery> queue = orderedQueues.computeIfAbsent(
                         deliver.delivery().orderingKey(), conversation -> new ArrayDeque<>());

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.swim.RosterNet.Node;
@@ -28,7 +27,7 @@ class ProberTests {
     private static final long INCARNATION = timestamp(EPOCH - 10_000);
 
     private long now;
-    private final ArrayList<ProtocolOutput> outputs = new ArrayList<>();
+    private final ArrayList<Object> outputs = new ArrayList<>();
     private final Set<NodeId> linked = new HashSet<>();
     private final RosterReplica roster = new RosterReplica(
             new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of(), null),

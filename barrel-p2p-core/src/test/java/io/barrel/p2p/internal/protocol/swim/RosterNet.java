@@ -4,7 +4,6 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
@@ -67,7 +66,7 @@ final class RosterNet {
         final NodeId id;
         final long incarnation;
         final RosterReplica roster;
-        final List<ProtocolOutput> outputs = new ArrayList<>();
+        final List<Object> outputs = new ArrayList<>();
         final Map<RosterTimer, Long> timers = new HashMap<>();
         final Set<NodeId> linked = new LinkedHashSet<>();
         /** Heard without a link of the net, for machines that are tested alone. */
@@ -149,7 +148,7 @@ final class RosterNet {
             handle(new RosterInput.NeighborDown(peer, DownReason.NODEDOWN, false));
         }
 
-        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
+        <T> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
@@ -201,7 +200,7 @@ final class RosterNet {
             return entry;
         }
 
-        private void act(ProtocolOutput output) {
+        private void act(Object output) {
             outputs.add(output);
             if (output instanceof RecordingEffects.Send send) {
                 ByteBuffer encoded =

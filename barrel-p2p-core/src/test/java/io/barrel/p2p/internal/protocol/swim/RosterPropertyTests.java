@@ -11,7 +11,6 @@ import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.event.SuspicionReason;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.swim.RosterNet.Node;
 import io.barrel.p2p.property.Inputs;
@@ -191,7 +190,7 @@ class RosterPropertyTests {
 
     private static Set<NodeId> remembered(Node self) {
         Set<NodeId> remembered = new HashSet<>();
-        for (ProtocolOutput output : self.outputs) {
+        for (Object output : self.outputs) {
             if (output instanceof RosterOutput.Remember remember) {
                 assertThat(remembered.add(remember.peer().node())).isTrue();
             } else if (output instanceof RosterOutput.Forget forget) {

@@ -11,7 +11,6 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
@@ -104,7 +103,7 @@ class RosterReplicaFuzzTests {
     }
 
     private void check() {
-        for (ProtocolOutput output : self.outputs) {
+        for (Object output : self.outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 lastSent = send.message(ReplicaMessage.class);
                 ReplicaFrame frame = new ReplicaFrame("r", lastSent);

@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.io.link.ManualLoop;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.rpc.Exchange;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
@@ -57,7 +56,7 @@ class HandlerDispatcherTests implements ExchangePorts {
             exchange::maxQueueUtilization);
     private final List<String> handled = new ArrayList<>();
 
-    private void act(ProtocolOutput output) {
+    private void act(Object output) {
         if (output instanceof ExchangeOutput.Deliver deliver) {
             messages.deliver(deliver.delivery());
         }

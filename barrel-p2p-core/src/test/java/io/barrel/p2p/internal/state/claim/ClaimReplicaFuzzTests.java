@@ -10,7 +10,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -47,7 +46,7 @@ class ClaimReplicaFuzzTests {
     private static final int SEATS = 4;
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Map<String, Fence> granted = new HashMap<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
@@ -144,7 +143,7 @@ class ClaimReplicaFuzzTests {
     }
 
     private void check() {
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {

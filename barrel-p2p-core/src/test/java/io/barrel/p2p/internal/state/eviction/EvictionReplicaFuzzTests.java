@@ -9,7 +9,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -45,7 +44,7 @@ class EvictionReplicaFuzzTests {
     private static final List<String> CACHES = List.of("a", "b/c");
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> unpublished = new HashSet<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
@@ -113,7 +112,7 @@ class EvictionReplicaFuzzTests {
     }
 
     private void check() {
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {

@@ -6,7 +6,6 @@ import io.barrel.p2p.cache.CachesEmptied;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -41,7 +40,7 @@ class EvictionReplicaTests {
     private static final int MAX_ENTRIES = 5;
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private long wall = EPOCH;
     private final PauseDetector pauses = new PauseDetector();
     private long now;
@@ -64,25 +63,25 @@ class EvictionReplicaTests {
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }
 
-    private List<ProtocolOutput> handle(StateInput input) {
+    private List<Object> handle(StateInput input) {
         outputs.clear();
         pauses.heartbeat(now, wall);
         replica.handle(input, now);
         return List.copyOf(outputs);
     }
 
-    private List<ProtocolOutput> evict(String key) {
+    private List<Object> evict(String key) {
         return handle(
                 new StateInput.Execute(new EvictionCommand.Evict(List.of(new Eviction("c", KeyHash.of(key))), false)));
     }
 
-    private List<ProtocolOutput> advance(Duration time) {
+    private List<Object> advance(Duration time) {
         now += time.toMillis();
         wall += time.toMillis();
         return handle(new StateInput.WakeUp());
     }
 
-    private static List<Integer> broadcasts(List<ProtocolOutput> outputs) {
+    private static List<Integer> broadcasts(List<Object> outputs) {
         return outputs.stream()
                 .filter(ReplicaOutput.Broadcast.class::isInstance)
                 .map(output -> ((ReplicaOutput.Broadcast) output).entries().size())
@@ -115,7 +114,7 @@ class EvictionReplicaTests {
             evict("key-" + i);
         }
         assertThat(replica.size()).isEqualTo(MAX_ENTRIES + 1);
-        List<ProtocolOutput> sent = advance(Duration.ofSeconds(1));
+        List<Object> sent = advance(Duration.ofSeconds(1));
         assertThat(broadcasts(sent)).containsExactly(MAX_ENTRIES);
         assertThat(sent)
                 .anySatisfy(output -> assertThat(output)
@@ -223,7 +222,7 @@ class EvictionReplicaTests {
                 .isEmpty();
     }
 
-    private List<ProtocolOutput> setLiveness(boolean present, long incarnation) {
+    private List<Object> setLiveness(boolean present, long incarnation) {
         roster.put(OTHER, new MemberLiveness(incarnation, present, false));
         return handle(new StateInput.MemberChanged(OTHER));
     }

@@ -8,7 +8,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -41,7 +40,7 @@ class MapsReplicaFuzzTests {
     private static final List<String> MAPS = List.of("a", "b");
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
@@ -77,7 +76,7 @@ class MapsReplicaFuzzTests {
             } else {
                 replica.handle(input(random, hostile), now);
             }
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
                     lastSent = send.message(ReplicaEnvelope.class).message();
                 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -49,7 +48,7 @@ class MapsReplicaTests {
     private final class Node {
 
         final NodeId name;
-        final List<ProtocolOutput> outputs = new ArrayList<>();
+        final List<Object> outputs = new ArrayList<>();
         final List<ReplicaEntry> unsent = new ArrayList<>();
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final MapsReplica replica;
@@ -76,7 +75,7 @@ class MapsReplicaTests {
         void handle(StateInput input) {
             outputs.clear();
             replica.handle(input, now);
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof ReplicaOutput.Broadcast broadcast) {
                     broadcasts++;
                     unsent.addAll(broadcast.entries());
@@ -142,7 +141,7 @@ class MapsReplicaTests {
         /** Changed keys of which the replicated state has notified the application. */
         List<String> notifiedKeys() {
             List<String> notifiedKeys = new ArrayList<>();
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof StateOutput.Notify notify && notify.notice() instanceof MapNotice notice) {
                     notice.changed().getOrDefault(MAP, Set.of()).forEach(key -> notifiedKeys.add(key.toStringUtf8()));
                 }

@@ -10,7 +10,6 @@ import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -63,7 +62,7 @@ class ReminderSchedulerFuzzTests {
     private static final Recurrence RECURRENCE = Recurrence.every(Duration.ofSeconds(10));
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ReminderPlanRequest> planRequests = new HashMap<>();
@@ -188,7 +187,7 @@ class ReminderSchedulerFuzzTests {
     }
 
     private void check() {
-        for (ProtocolOutput output : List.copyOf(outputs)) {
+        for (Object output : List.copyOf(outputs)) {
             if (output instanceof StateOutput.Notify notify) {
                 if (notify.notice() instanceof ReminderPlanRequest request) {
                     planRequests.put(request.topic() + "/" + request.name(), request);

@@ -6,7 +6,6 @@ import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -46,7 +45,7 @@ class ReminderSchedulerTests {
     private static final long EPOCH = 1_800_000_000_000L;
     private static final NodeId SELF = NodeId.of("self@h");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private long now;
 
     /** How often the wall-clock time was read in this step. Each review of a reminder does so, a few times at most. */

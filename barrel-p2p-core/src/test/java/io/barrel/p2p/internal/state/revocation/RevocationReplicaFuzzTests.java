@@ -13,7 +13,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -44,7 +43,7 @@ class RevocationReplicaFuzzTests {
             forged(signed(ADMIN, VALID, 5, KEY)),
             forged(signed(ADMIN, BAD, 6)));
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
 
     /** One object of the class gets every input: the state of one run is in another. */
@@ -63,7 +62,7 @@ class RevocationReplicaFuzzTests {
         while (random.hasMore()) {
             now += random.nextInt(2_000);
             replica.handle(input(random, hostile), now);
-            for (ProtocolOutput output : outputs) {
+            for (Object output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
                     lastSent = send.message(ReplicaEnvelope.class).message();
                 } else if (output instanceof StateOutput.Emit emitted) {

@@ -13,7 +13,6 @@ import static io.barrel.p2p.internal.state.revocation.Signers.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.NodeRevoked;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -39,7 +38,7 @@ class RevocationReplicaTests {
 
     private static final NodeId PEER = NodeId.of("peer@a");
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final RevocationRegistry registry = registry();
     private final RevocationReplica replica = replica(registry);
 

@@ -11,7 +11,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -68,7 +67,7 @@ class ScheduleReplicaFuzzTests {
     private static final TaskDefinition DECLARATION = new TaskDefinition(RECURRENCE.text(), Missed.ONCE, 0, 3);
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ScheduleNotice.PlanRequested> planRequests = new HashMap<>();
@@ -186,7 +185,7 @@ class ScheduleReplicaFuzzTests {
     }
 
     private void check(ScheduleReplica replica) {
-        for (ProtocolOutput output : List.copyOf(outputs)) {
+        for (Object output : List.copyOf(outputs)) {
             if (output instanceof RecordingEffects.Send send) {
                 lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {

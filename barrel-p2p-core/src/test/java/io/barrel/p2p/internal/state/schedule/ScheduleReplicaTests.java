@@ -6,7 +6,6 @@ import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -62,7 +61,7 @@ class ScheduleReplicaTests {
     private static final Recurrence EACH_MINUTE = Recurrence.every(Duration.ofMinutes(1));
     private static final TaskDefinition DECLARATION = new TaskDefinition(EACH_MINUTE.text(), Missed.ONCE, 0, 3);
 
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private Recurrence recurrence = EACH_MINUTE;
 
     /** The jobs whose recurrence fails. */
@@ -118,7 +117,7 @@ class ScheduleReplicaTests {
     }
 
     private <N extends StateNotice> @Nullable N take(Class<N> type) {
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof StateOutput.Notify notify && type.isInstance(notify.notice())) {
                 outputs.remove(output);
                 return type.cast(notify.notice());

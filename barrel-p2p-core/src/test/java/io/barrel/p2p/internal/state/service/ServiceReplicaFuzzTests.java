@@ -9,7 +9,6 @@ import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -46,7 +45,7 @@ class ServiceReplicaFuzzTests {
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final Set<String> offered = new HashSet<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
 
@@ -116,7 +115,7 @@ class ServiceReplicaFuzzTests {
     }
 
     private void check(ServiceView view) {
-        for (ProtocolOutput output : outputs) {
+        for (Object output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 lastSent = send.message(ReplicaEnvelope.class).message();
                 ReplicaFrame frame = new ReplicaFrame("r", lastSent);

@@ -6,7 +6,6 @@ import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
@@ -38,7 +37,7 @@ class ServiceReplicaTests {
     private static final long INCARNATION = timestamp(EPOCH - 3_600_000);
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final List<Object> outputs = new ArrayList<>();
     private long wall = EPOCH;
     private final ServiceReplica replica = new ServiceReplica(
             ReplicaConfig.DEFAULT,

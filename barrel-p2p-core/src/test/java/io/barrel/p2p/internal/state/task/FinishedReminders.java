@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
-import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -109,7 +108,7 @@ class FinishedReminders {
                     new RecordingEffects<>(this::act)));
         }
 
-        private void act(ProtocolOutput output) {
+        private void act(Object output) {
             if (output instanceof RecordingEffects.Schedule schedule) {
                 timers.put(schedule.timer(ReplicaTimer.class), now + schedule.delayMillis());
             } else if (output instanceof RecordingEffects.Cancel cancel) {
