@@ -42,7 +42,7 @@ class ExportTests extends BackupsTest {
         BarrelP2p from = ready(start("from"));
         done(map(from).put("text", "Gr\u00fc\u00dfe\n\"a\""));
         done(map(from).put("brief", "", Duration.ofHours(1)));
-        done(map(from).putWhileHere("here", "x"));
+        done(map(from).putEphemeral("here", "x"));
         byte[] binary = new byte[64_000];
         done(from.maps().map("b", MapFormat.BYTES, MapFormat.BYTES).put(new byte[] {-1}, binary));
         done(from.reminders().schedule("t", "once", LATER.payload(new byte[] {0, -1})));
@@ -120,7 +120,7 @@ class ExportTests extends BackupsTest {
         done(from.reminders().schedule("t", "running", Reminder.every(Duration.ofSeconds(1))));
         await().atMost(AWAIT_TIMEOUT)
                 .until(() -> reminder(from, "failed").isFailed()
-                        && reminder(from, "running").runningAt().isPresent());
+                        && reminder(from, "running").runningOn().isPresent());
         String lines = export(from);
         assertThat(importLines(from, lines, KEEP_VERSIONS).unchanged()).isEqualTo(2);
         end.countDown();
@@ -140,7 +140,7 @@ class ExportTests extends BackupsTest {
         await().atMost(AWAIT_TIMEOUT).until(() -> runs.getCount() == 0);
         assertThat(firstAttempt).isCompletedWithValue(2);
         assertThat(reminder(to, "failed").isFailed()).isTrue();
-        assertThat(done(to.reminders().comeNow("t", "failed"))).isTrue();
+        assertThat(done(to.reminders().fireNow("t", "failed"))).isTrue();
     }
 
     @Test

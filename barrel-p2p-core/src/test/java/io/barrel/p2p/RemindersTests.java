@@ -151,7 +151,7 @@ class RemindersTests extends LocalNodesTest {
             assertThat(run.error())
                     .hasValueSatisfying(error -> assertThat(error).contains("no mail"));
         });
-        assertThat(reminders.comeNow(TRIALS, "dave").toCompletableFuture().join())
+        assertThat(reminders.fireNow(TRIALS, "dave").toCompletableFuture().join())
                 .isTrue();
         await().atMost(AWAIT_TIMEOUT).until(() -> fired.size() == 2);
         assertThat(fired.get(1).id()).isEqualTo(fired.get(0).id());

@@ -79,10 +79,10 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void entriesPutWhileHereAreRemovedWithTheirNode() {
+    void ephemeralEntriesAreRemovedWithTheirNode() {
         start(2, UnaryOperator.identity());
         ReplicatedMap<String, String> there = flags(nodes.get(1));
-        done(flags(nodes.get(0)).putWhileHere("desk", "n0"));
+        done(flags(nodes.get(0)).putEphemeral("desk", "n0"));
         await().atMost(AWAIT_TIMEOUT).until(() -> there.get("desk").isPresent());
         nodes.get(0).close();
         await().atMost(AWAIT_TIMEOUT).until(() -> there.get("desk").isEmpty());
@@ -107,7 +107,7 @@ class ReplicatedMapTests extends LocalNodesTest {
         LocalNode node = start("n0");
         flags(node).listen(new RecordingListener());
         done(flags(node).put("lasting", "1"));
-        done(flags(node).putWhileHere("desk", "n0"));
+        done(flags(node).putEphemeral("desk", "n0"));
         await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("lasting", "1", "desk", "n0")));
         node.p2p.stop();
         node.start();

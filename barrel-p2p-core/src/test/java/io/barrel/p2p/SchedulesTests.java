@@ -125,8 +125,8 @@ class SchedulesTests extends LocalNodesTest {
         await().atMost(AWAIT_TIMEOUT).until(() -> ran.size() == 1);
         await().atMost(AWAIT_TIMEOUT)
                 .until(() -> nodes.get(0).p2p.schedules().jobs().stream()
-                        .anyMatch(job -> job.runningAt().isPresent()));
-        String first = status(nodes.get(0)).runningAt().orElseThrow().value();
+                        .anyMatch(job -> job.runningOn().isPresent()));
+        String first = status(nodes.get(0)).runningOn().orElseThrow().value();
         LocalNode busy = nodes.stream()
                 .filter(node -> node.name.value().equals(first))
                 .findFirst()

@@ -28,7 +28,7 @@ public final class ExportResult {
         return lines;
     }
 
-    /** How many entries have no line: jobs, values of {@code putWhileHere}, and entries of later versions. */
+    /** How many entries have no line: jobs, values of {@code putEphemeral}, and entries of later versions. */
     public long skipped() {
         return skipped;
     }

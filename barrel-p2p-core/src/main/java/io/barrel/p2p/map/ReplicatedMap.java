@@ -82,6 +82,12 @@ public interface ReplicatedMap<K, V> {
      * Sets a value that lasts only while this node runs. All nodes hide it when this node leaves or dies, and it does
      * not return when this node starts again. During a network partition, nodes on the other side do not see the value.
      */
+    default CompletionStage<Void> putEphemeral(K key, V value) {
+        return putWhileHere(key, value);
+    }
+
+    /** @deprecated call {@link #putEphemeral}, which by default delegates to this method */
+    @Deprecated
     CompletionStage<Void> putWhileHere(K key, V value);
 
     /**

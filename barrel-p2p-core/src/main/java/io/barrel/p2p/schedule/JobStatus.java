@@ -85,8 +85,15 @@ public final class JobStatus {
     }
 
     /** The node on which the job runs at the moment; empty if it is not running. */
-    public Optional<NodeId> runningAt() {
+    public Optional<NodeId> runningOn() {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
+    }
+
+    /** @deprecated use {@link #runningOn} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
+    public Optional<NodeId> runningAt() {
+        return runningOn();
     }
 
     /**

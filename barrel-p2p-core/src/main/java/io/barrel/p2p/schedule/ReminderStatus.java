@@ -73,8 +73,15 @@ public final class ReminderStatus {
     }
 
     /** The node whose handler is running; empty if none is. */
-    public Optional<NodeId> runningAt() {
+    public Optional<NodeId> runningOn() {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
+    }
+
+    /** @deprecated use {@link #runningOn} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
+    public Optional<NodeId> runningAt() {
+        return runningOn();
     }
 
     /** How many attempts the current occurrence has had, including one that is running; 0 if none has begun. */
@@ -83,7 +90,7 @@ public final class ReminderStatus {
     }
 
     /**
-     * Whether it was given up and does not fire again. It is kept until {@link Reminders#comeNow} or
+     * Whether it was given up and does not fire again. It is kept until {@link Reminders#fireNow} or
      * {@link Reminders#cancel}. Other reminders that do not fire again are forgotten after 10 minutes.
      */
     public boolean isFailed() {

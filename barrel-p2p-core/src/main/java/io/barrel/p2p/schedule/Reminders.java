@@ -64,6 +64,12 @@ public interface Reminders {
      *     {@link #schedule}, and with {@link IllegalStateException} if this node does not know it and is not
      *     synchronized within 3 s
      */
+    default CompletionStage<Boolean> fireNow(String topic, String name) {
+        return comeNow(topic, name);
+    }
+
+    /** @deprecated call {@link #fireNow}, which by default delegates to this method */
+    @Deprecated
     CompletionStage<Boolean> comeNow(String topic, String name);
 
     /**

@@ -74,7 +74,7 @@ public final class TopicStatus {
         return count(ReminderCondition.OVERDUE);
     }
 
-    /** How many were given up, and are kept until {@link Reminders#comeNow} or {@link Reminders#cancel}. */
+    /** How many were given up, and are kept until {@link Reminders#fireNow} or {@link Reminders#cancel}. */
     public long failed() {
         return count(ReminderCondition.FAILED);
     }

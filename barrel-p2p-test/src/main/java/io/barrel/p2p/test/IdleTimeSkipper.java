@@ -69,17 +69,17 @@ final class IdleTimeSkipper {
                 .flatMapToLong(node -> LongStream.concat(
                         node.schedules().jobs().stream()
                                 .filter(job -> !job.nodes().isEmpty())
-                                .mapToLong(job -> due(job.runningAt(), job.next())),
+                                .mapToLong(job -> due(job.runningOn(), job.next())),
                         node.reminders().topics().stream()
                                 .filter(topic -> !node.reminders().nodes(topic).isEmpty())
                                 .flatMap(topic -> node.reminders().list(topic).stream())
-                                .mapToLong(reminder -> due(reminder.runningAt(), reminder.next()))))
+                                .mapToLong(reminder -> due(reminder.runningOn(), reminder.next()))))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
-    private long due(Optional<NodeId> runningAt, Optional<Instant> at) {
-        if (runningAt.isPresent()) {
+    private long due(Optional<NodeId> runningOn, Optional<Instant> at) {
+        if (runningOn.isPresent()) {
             return time.wall();
         }
         return at.map(next -> Duration.between(VirtualTime.START, next).toMillis())

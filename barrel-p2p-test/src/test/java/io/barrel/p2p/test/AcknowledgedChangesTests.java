@@ -190,7 +190,7 @@ class AcknowledgedChangesTests {
         cluster.partition(added);
 
         assertThat(done(reminders(added).cancel("t", "r"))).isEqualTo(Cancelled.UNKNOWN);
-        assertThatThrownBy(() -> done(reminders(added).comeNow("t", "other"))).hasMessageContaining("not synchronized");
+        assertThatThrownBy(() -> done(reminders(added).fireNow("t", "other"))).hasMessageContaining("not synchronized");
         cluster.heal();
         cluster.advance(MINUTE);
         assertThat(reminders(one).list("t")).isEmpty();

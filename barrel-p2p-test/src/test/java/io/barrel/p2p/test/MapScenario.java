@@ -44,7 +44,7 @@ final class MapScenario extends FullStackScenario {
             case 90 -> map.remove(key);
             case 91 -> map.clear();
             case 92 -> map.put(key, value, Duration.ofMillis(1 + random().nextInt(60_000)));
-            case 93, 94 -> map.putWhileHere("here-" + one, name(one).value());
+            case 93, 94 -> map.putEphemeral("here-" + one, name(one).value());
             default -> map.put(key, value);
         }
     }

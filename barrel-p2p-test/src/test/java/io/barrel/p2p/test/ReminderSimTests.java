@@ -151,7 +151,7 @@ class ReminderSimTests {
         handleAll();
         watch.schedule(1, "early", Reminder.in(Duration.ofHours(1)));
         cluster.settle(Duration.ofSeconds(1));
-        assertThat(await(watch.client(2).comeNow(ReminderWorkload.TOPIC, "early")))
+        assertThat(await(watch.client(2).fireNow(ReminderWorkload.TOPIC, "early")))
                 .isTrue();
         assertThat(watch.runs()).hasSize(1);
         cluster.settle(Duration.ofHours(2));
@@ -248,7 +248,7 @@ class ReminderSimTests {
             assertThat(status.lastFailure().flatMap(run -> run.error()))
                     .hasValueSatisfying(error -> assertThat(error).contains("3 times"));
         });
-        assertThat(await(watch.client(up).comeNow(ReminderWorkload.TOPIC, "poison")))
+        assertThat(await(watch.client(up).fireNow(ReminderWorkload.TOPIC, "poison")))
                 .isTrue();
         cluster.settle(Duration.ofSeconds(10));
         assertThat(watch.runs()).hasSize(4);

@@ -51,7 +51,7 @@ class ReplicatedMapSimTests {
 
     @Test
     void valueOfANodeThatDiedIsGoneAndDoesNotComeBackWithIt() {
-        map(3).putWhileHere("desk", "n3");
+        map(3).putEphemeral("desk", "n3");
         map(3).put("stays", "1");
         cluster.settle(Duration.ofSeconds(1));
         assertThat(read()).containsExactly(Map.of("desk", "n3", "stays", "1"));
@@ -65,7 +65,7 @@ class ReplicatedMapSimTests {
     void mapIsThereAgainAfterAllNodesWereKilled() {
         map(3).put("beta", "on");
         map(4).put("gone", "1");
-        map(5).putWhileHere("desk", "n5");
+        map(5).putEphemeral("desk", "n5");
         cluster.settle(Duration.ofSeconds(5));
         map(6).remove("gone");
         cluster.settle(Duration.ofSeconds(5)).crash(all()).settle(Duration.ofMinutes(10));

@@ -1,6 +1,6 @@
 package io.barrel.p2p.sample;
 
-import io.barrel.p2p.spring.boot.service.P2pRepeatable;
+import io.barrel.p2p.spring.boot.service.P2pIdempotent;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 
@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 interface Pricing {
 
     /** The current price. */
-    @P2pRepeatable
+    @P2pIdempotent
     CompletionStage<Price> price();
 
     /**

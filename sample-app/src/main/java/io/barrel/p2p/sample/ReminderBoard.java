@@ -68,7 +68,7 @@ class ReminderBoard {
     }
 
     private Optional<Waiting> waiting(ReminderStatus reminder) {
-        return reminder.next().map(at -> new Waiting(reminder.name(), at, reminders.about(reminder, String.class)));
+        return reminder.next().map(at -> new Waiting(reminder.name(), at, reminders.payload(reminder, String.class)));
     }
 
     /**

@@ -128,7 +128,7 @@ class ReplicaApplication implements ApplicationRunner {
         maps.forEach(map -> map.snapshot().forEach((key, value) -> lines.append(key + "=" + value + "\n")));
         reminders
                 .list(TOPIC)
-                .forEach(one -> lines.append(one.name() + "=" + reminders.about(one, String.class) + "\n"));
+                .forEach(one -> lines.append(one.name() + "=" + reminders.payload(one, String.class) + "\n"));
         return lines.toString();
     }
 }

@@ -107,7 +107,7 @@ class ReminderBoardTests {
         ReminderStatus reminder = mock();
         given(reminder.name()).willReturn(name);
         given(reminder.next()).willReturn(next);
-        given(reminders.about(reminder, String.class)).willReturn(text);
+        given(reminders.payload(reminder, String.class)).willReturn(text);
         return reminder;
     }
 }

@@ -55,10 +55,10 @@ final class ScheduleProblems {
         if (job.isOverrunning()) {
             Problem problem = ProblemCode.JOB_OVERRUNNING.warning(
                     job.name(),
-                    "The run on " + job.runningAt().map(NodeId::value).orElse("its node") + " takes too long.",
+                    "The run on " + job.runningOn().map(NodeId::value).orElse("its node") + " takes too long.",
                     "The log of that node has the stack of its thread. Interrupt the run, or give the job a longer"
                             + " timeout.");
-            return Stream.of(job.runningAt().map(this::isSelf).orElse(true) ? problem.alreadyLogged() : problem);
+            return Stream.of(job.runningOn().map(this::isSelf).orElse(true) ? problem.alreadyLogged() : problem);
         }
         return job.lastRun().stream()
                 .filter(run -> run.error().isPresent()

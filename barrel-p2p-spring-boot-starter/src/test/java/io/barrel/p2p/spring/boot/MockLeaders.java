@@ -67,7 +67,7 @@ public final class MockLeaders {
         given(invoices.name()).willReturn("invoices");
         given(invoices.recurrence()).willReturn("every:PT15M");
         given(invoices.nodes()).willReturn(List.of(MockNode.SELF, MockNode.ACTIVE));
-        given(invoices.runningAt()).willReturn(Optional.of(MockNode.ACTIVE));
+        given(invoices.runningOn()).willReturn(Optional.of(MockNode.ACTIVE));
         given(invoices.next()).willReturn(Optional.of(MockNode.START));
         given(invoices.attempts()).willReturn(1);
         given(invoices.missed()).willReturn(4L);
@@ -79,7 +79,7 @@ public final class MockLeaders {
         given(alice.name()).willReturn("alice");
         given(alice.recurrence()).willReturn(Optional.empty());
         given(alice.next()).willReturn(Optional.of(MockNode.START));
-        given(alice.runningAt()).willReturn(Optional.empty());
+        given(alice.runningOn()).willReturn(Optional.empty());
         given(alice.lastRun()).willReturn(Optional.of(failed));
         given(alice.attempts()).willReturn(2);
         given(reminders.topics()).willReturn(Set.of("trial-ends"));
@@ -94,7 +94,7 @@ public final class MockLeaders {
         given(reminders.status("trial-ends")).willReturn(trials);
         given(reminders.cancel(any(), any())).willReturn(CompletableFuture.completedStage(Cancelled.NOT_FOUND));
         given(reminders.cancel("trial-ends", "alice")).willReturn(CompletableFuture.completedStage(Cancelled.WAITING));
-        given(reminders.comeNow(any(), any())).willReturn(CompletableFuture.completedStage(true));
+        given(reminders.fireNow(any(), any())).willReturn(CompletableFuture.completedStage(true));
     }
 
     private static JobRun run(NodeId node, int attempt, Optional<String> error) {

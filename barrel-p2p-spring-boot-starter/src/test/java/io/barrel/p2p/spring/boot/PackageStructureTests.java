@@ -89,7 +89,7 @@ class PackageStructureTests {
     void publicTypesOutsideInternalAreTheDocumentedOnes() throws IOException {
         List<String> documented = new ArrayList<>();
         ROW.matcher(Files.readString(STABILITY)).results().forEach(row -> {
-            for (String type : row.group(2).strip().split(", ", -1)) {
+            for (String type : row.group(2).strip().split(", |; deprecated: ", -1)) {
                 documented.add(row.group(1) + "." + type.replace("`", ""));
             }
         });

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The export and import format of map entries (docs/how-to/backup.md). Values of {@code putWhileHere} are not
+ * The export and import format of map entries (docs/how-to/backup.md). Values of {@code putEphemeral} are not
  * exported: they end with their writer. One object serves one export, which must pass it the removal of a whole map
  * before the keys of that map.
  */

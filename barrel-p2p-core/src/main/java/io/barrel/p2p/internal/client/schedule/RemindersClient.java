@@ -213,6 +213,7 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // also implements fireNow
     public CompletionStage<Boolean> comeNow(String topic, String name) {
         ReminderNames.check(topic, name);
         String what = "fire the reminder " + name;

@@ -36,7 +36,7 @@ final class ServiceCall {
     private final ByteBuffer payload;
     private final Map<String, String> context;
     private final InstanceChoice choice;
-    private final boolean repeatable;
+    private final boolean idempotent;
     private final LongSupplier nanos;
     private final long deadlineNanos;
     private final HandoffFuture<ByteBuffer> result;
@@ -59,7 +59,7 @@ final class ServiceCall {
     /**
      * A call.
      *
-     * @param repeatable whether it is safe to handle the call twice
+     * @param idempotent whether it is safe to handle the call twice
      * @param nanos a clock that never goes back
      */
     ServiceCall(
@@ -69,17 +69,17 @@ final class ServiceCall {
             Map<String, String> context,
             Duration timeout,
             InstanceChoice choice,
-            boolean repeatable,
+            boolean idempotent,
             LongSupplier nanos) {
         this.messaging = messaging;
         this.untried = new ArrayList<>(instances);
         this.payload = payload;
         this.context = context;
         this.choice = choice;
-        this.repeatable = repeatable;
+        this.idempotent = idempotent;
         this.nanos = nanos;
-        // One stage propagates a cancellation, and the registry adds one to a repeatable call.
-        this.result = new HandoffFuture<>(repeatable ? 2 : 1);
+        // One stage propagates a cancellation, and the registry adds one to an idempotent call.
+        this.result = new HandoffFuture<>(idempotent ? 2 : 1);
         this.deadlineNanos = nanos.getAsLong() + timeout.toNanos();
     }
 
@@ -97,10 +97,10 @@ final class ServiceCall {
         }
     }
 
-    /** A node may be gone. It takes seconds until that is certain, and a repeatable call does not wait for it. Any thread. */
+    /** A node may be gone. It takes seconds until that is certain, and an idempotent call does not wait for it. Any thread. */
     void onSuspected(NodeId node) {
         Attempt attempt = current;
-        if (repeatable && attempt != null && attempt.node().equals(node) && !attempt.last()) {
+        if (idempotent && attempt != null && attempt.node().equals(node) && !attempt.last()) {
             attempt.cancel();
         }
     }
@@ -145,9 +145,9 @@ final class ServiceCall {
 
     private boolean isRetryable(Throwable failure) {
         if (failure instanceof MessagingException of) {
-            return !FINAL.contains(of.failure()) && (repeatable || !of.mayHaveBeenHandled());
+            return !FINAL.contains(of.failure()) && (idempotent || !of.mayHaveBeenHandled());
         }
         // This call cancelled the request itself, because the instance is suspected.
-        return failure instanceof CancellationException && repeatable;
+        return failure instanceof CancellationException && idempotent;
     }
 }

@@ -286,7 +286,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
             Map<String, String> context,
             Duration timeout,
             InstanceChoice choice,
-            boolean repeatable) {
+            boolean idempotent) {
         return awaitable(deferred.call(service, payload, maxWait(service, timeout), timeout, (sent, left) -> {
             List<ServiceInstance> instances = callable(service);
             if (instances.isEmpty()) {
@@ -294,8 +294,8 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
             }
             InstanceChoice suspectsLast = others -> choice.choose(unsuspected(others));
             ServiceCall call =
-                    new ServiceCall(messaging, instances, sent, context, left, suspectsLast, repeatable, nanos);
-            return repeatable ? startRepeatable(call) : call.start();
+                    new ServiceCall(messaging, instances, sent, context, left, suspectsLast, idempotent, nanos);
+            return idempotent ? startIdempotent(call) : call.start();
         }));
     }
 
@@ -305,7 +305,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
-    private CompletableFuture<ByteBuffer> startRepeatable(ServiceCall call) {
+    private CompletableFuture<ByteBuffer> startIdempotent(ServiceCall call) {
         CompletableFuture<ByteBuffer> reply = call.start();
         repeatables.add(call);
         reply.whenComplete((value, failure) -> repeatables.remove(call));

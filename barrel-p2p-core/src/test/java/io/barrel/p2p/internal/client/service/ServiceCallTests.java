@@ -80,13 +80,13 @@ class ServiceCallTests {
     }
 
     private CompletableFuture<ByteBuffer> call(
-            Duration timeout, int offering, InstanceChoice choice, boolean repeatable) {
+            Duration timeout, int offering, InstanceChoice choice, boolean idempotent) {
         List<ServiceInstance> instances = IntStream.range(0, offering)
                 .mapToObj(i -> NodeId.of((char) ('a' + i) + "@h"))
                 .map(node -> new ServiceInstance("s", node, Map.of(), Instant.EPOCH))
                 .toList();
         call = new ServiceCall(
-                messaging, instances, ByteBuffer.allocate(0), Map.of(), timeout, choice, repeatable, System::nanoTime);
+                messaging, instances, ByteBuffer.allocate(0), Map.of(), timeout, choice, idempotent, System::nanoTime);
         return call.start();
     }
 

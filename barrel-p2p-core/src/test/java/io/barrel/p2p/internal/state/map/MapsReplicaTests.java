@@ -112,8 +112,8 @@ class MapsReplicaTests {
             return put(key, value, Duration.ZERO, false);
         }
 
-        CommandResult put(String key, String value, Duration live, boolean whileHere) {
-            return execute(new MapChange.Put(MAP, bytes(key), bytes(value), live.toMillis(), whileHere, 3));
+        CommandResult put(String key, String value, Duration live, boolean ephemeral) {
+            return execute(new MapChange.Put(MAP, bytes(key), bytes(value), live.toMillis(), ephemeral, 3));
         }
 
         @Nullable

@@ -50,11 +50,11 @@ public final class P2pReminders {
      * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a
      * warning: see {@link #scheduleAfterCommit}.
      *
-     * @param about the payload of the reminder; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
+     * @param payload what the listener receives; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
      * @throws IllegalArgumentException if it cannot be serialized, or is too large
      */
-    public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object about) {
-        CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(reminder, about));
+    public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object payload) {
+        CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(reminder, payload));
         warnInTransaction("schedule", topic);
         return result;
     }
@@ -78,9 +78,9 @@ public final class P2pReminders {
      * @throws IllegalStateException with the outbox, if the node is not running. A row that cannot be written throws
      *     Spring's {@code DataAccessException}. The commit may fail for the same two reasons
      */
-    public CompletionStage<Void> scheduleAfterCommit(String topic, String name, Reminder reminder, Object about) {
+    public CompletionStage<Void> scheduleAfterCommit(String topic, String name, Reminder reminder, Object payload) {
         ReminderNames.check(topic, name);
-        Reminder complete = withPayload(reminder, about);
+        Reminder complete = withPayload(reminder, payload);
         if (reminders instanceof RemindersClient client) {
             client.check(complete);
         }
@@ -89,8 +89,8 @@ public final class P2pReminders {
                         what("schedule", topic, name), () -> reminders.schedule(topic, name, complete)));
     }
 
-    private Reminder withPayload(Reminder reminder, Object about) {
-        return reminder.payload(RawPayload.bytes(payloads.of(about).duplicate()));
+    private Reminder withPayload(Reminder reminder, Object payload) {
+        return reminder.payload(RawPayload.bytes(payloads.of(payload).duplicate()));
     }
 
     /**
@@ -134,7 +134,13 @@ public final class P2pReminders {
         }
     }
 
-    /** As {@link Reminders#comeNow}. */
+    /** As {@link Reminders#fireNow}. */
+    public CompletionStage<Boolean> fireNow(String topic, String name) {
+        return reminders.fireNow(topic, name);
+    }
+
+    /** @deprecated use {@link #fireNow} */
+    @Deprecated
     public CompletionStage<Boolean> comeNow(String topic, String name) {
         return reminders.comeNow(topic, name);
     }
@@ -154,15 +160,22 @@ public final class P2pReminders {
      *
      * @throws IllegalArgumentException if the payload is not of that type
      */
-    public <T> T about(ReminderStatus reminder, Class<T> type) {
+    public <T> T payload(ReminderStatus reminder, Class<T> type) {
         try {
-            Object about = payloads.read(reminder.payload(), type);
-            if (about != null) {
-                return type.cast(about);
+            Object payload = payloads.read(reminder.payload(), type);
+            if (payload != null) {
+                return type.cast(payload);
             }
         } catch (PayloadException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         throw new IllegalArgumentException("the payload of the reminder is null");
+    }
+
+    /** @deprecated use {@link #payload} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
+    public <T> T about(ReminderStatus reminder, Class<T> type) {
+        return payload(reminder, type);
     }
 }

@@ -66,7 +66,7 @@ final class ReminderContributor implements EndpointContributor {
             case "failed" -> ReminderStatus::isFailed;
             case "overdue" -> ReminderStatus::isOverdue;
             case "overrunning" -> ReminderStatus::isOverrunning;
-            case "running" -> reminder -> reminder.runningAt().isPresent();
+            case "running" -> reminder -> reminder.runningOn().isPresent();
             default ->
                 throw P2pOperationException.badRequest(
                         "malformed_input", "'state' must be 'failed', 'overdue', 'overrunning' or 'running'.");
@@ -101,7 +101,7 @@ final class ReminderContributor implements EndpointContributor {
         try {
             return switch (change) {
                 case "cancel" -> await(reminders.cancel(topic, name)) != Cancelled.NOT_FOUND;
-                case "now" -> await(reminders.comeNow(topic, name));
+                case "now" -> await(reminders.fireNow(topic, name));
                 case "interrupt" -> {
                     JobOperations.await(reminders.interrupt(topic, name));
                     yield true;

@@ -136,7 +136,7 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
                     reminder.name(),
                     reminder.recurrence().orElse(null),
                     reminder.next().orElse(null),
-                    reminder.runningAt().map(NodeId::value).orElse(null),
+                    reminder.runningOn().map(NodeId::value).orElse(null),
                     reminder.attempts(),
                     reminder.isOverdue(),
                     reminder.isFailed(),

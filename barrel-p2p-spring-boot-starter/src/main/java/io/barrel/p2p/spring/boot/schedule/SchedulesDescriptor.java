@@ -76,7 +76,7 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total, int matching) i
                     job.name(),
                     job.recurrence(),
                     job.nodes().stream().limit(LIMIT).map(NodeId::value).toList(),
-                    job.runningAt().map(NodeId::value).orElse(null),
+                    job.runningOn().map(NodeId::value).orElse(null),
                     job.next().orElse(null),
                     job.attempts(),
                     job.missed(),

@@ -45,7 +45,7 @@ final class JsonClients implements P2pClients {
         return client(
                 type,
                 service,
-                (payload, repeatable) -> repeatable
+                (payload, idempotent) -> idempotent
                         ? services.callRepeatable(service, payload, Map.of(), timeout)
                         : services.call(service, payload, timeout));
     }
@@ -59,7 +59,7 @@ final class JsonClients implements P2pClients {
         return client(
                 type,
                 service,
-                (payload, repeatable) -> repeatable
+                (payload, idempotent) -> idempotent
                         ? services.callRepeatable(service, payload, Map.of(), timeout, choice)
                         : services.call(service, payload, Map.of(), timeout, choice));
     }

@@ -27,7 +27,7 @@ import java.time.Duration;
  * {@link io.barrel.p2p.messaging.RemoteErrorException} with the name of its class, as does a call that the service
  * cannot read.
  *
- * <p>A call that was certainly not handled is retried on another instance. With {@link P2pRepeatable} on the method,
+ * <p>A call that was certainly not handled is retried on another instance. With {@link P2pIdempotent} on the method,
  * this also happens if it may have been handled: see {@link io.barrel.p2p.service.ServiceRegistry#callRepeatable}.
  */
 public interface P2pClients {

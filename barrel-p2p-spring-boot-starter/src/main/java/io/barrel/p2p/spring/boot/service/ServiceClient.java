@@ -62,7 +62,7 @@ final class ServiceClient implements InvocationHandler {
             cast.send(service, payload);
             return null;
         }
-        CompletionStage<ByteBuffer> reply = request.send(payload, called.repeatable());
+        CompletionStage<ByteBuffer> reply = request.send(payload, called.idempotent());
         Type type = called.returned().type();
         return called.returned().async()
                 ? ReplyReader.from(
@@ -100,7 +100,7 @@ final class ServiceClient implements InvocationHandler {
     @FunctionalInterface
     interface Request {
 
-        CompletionStage<ByteBuffer> send(ByteBuffer payload, boolean repeatable);
+        CompletionStage<ByteBuffer> send(ByteBuffer payload, boolean idempotent);
     }
 
     /** Sends a message without a reply. */

@@ -21,10 +21,10 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param parameters the types of its parameters, type variables of its class resolved
  * @param returned what it returns, type variables of its class resolved
  * @param exceptions what it declares to throw, type variables of its class resolved
- * @param repeatable whether it may be called twice for one call
+ * @param idempotent whether it may be called twice for one call
  */
 record ServiceMethod(
-        Method method, List<Type> parameters, ReturnType returned, List<Class<?>> exceptions, boolean repeatable) {
+        Method method, List<Type> parameters, ReturnType returned, List<Class<?>> exceptions, boolean idempotent) {
 
     /**
      * Reads a method of a service.
@@ -72,9 +72,9 @@ record ServiceMethod(
                     "Return the value itself, or a CompletionStage of it.",
                     null);
         }
-        boolean repeatable = AnnotatedElementUtils.hasAnnotation(method, P2pRepeatable.class)
-                || AnnotatedElementUtils.isAnnotated(method.getDeclaringClass(), P2pRepeatable.class);
-        return new ServiceMethod(method, parameters, returned, exceptions(type, method), repeatable);
+        boolean idempotent = AnnotatedElementUtils.hasAnnotation(method, P2pIdempotent.class)
+                || AnnotatedElementUtils.isAnnotated(method.getDeclaringClass(), P2pIdempotent.class);
+        return new ServiceMethod(method, parameters, returned, exceptions(type, method), idempotent);
     }
 
     private static List<Class<?>> exceptions(Class<?> type, Method method) {

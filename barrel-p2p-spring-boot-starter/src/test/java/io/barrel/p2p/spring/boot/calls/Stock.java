@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.calls;
 
-import io.barrel.p2p.spring.boot.service.P2pRepeatable;
+import io.barrel.p2p.spring.boot.service.P2pIdempotent;
 
 /** A service of every shop; each answer is the name of the node. */
 interface Stock {
@@ -8,7 +8,7 @@ interface Stock {
     String NAME = "stock";
 
     /** Idempotent. */
-    @P2pRepeatable
+    @P2pIdempotent
     String look();
 
     /** Must not happen twice. */

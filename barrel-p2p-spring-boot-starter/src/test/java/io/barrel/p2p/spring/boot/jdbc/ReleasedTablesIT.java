@@ -162,7 +162,7 @@ class ReleasedTablesIT {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(reminders.list("trial-ends"))
                         .map(trial -> trial.name() + " " + trial.next().orElseThrow() + " "
-                                + reminders.about(trial, Trial.class).plan())
+                                + reminders.payload(trial, Trial.class).plan())
                         .containsExactly(
                                 "ada 2036-01-01T00:00:00Z gold",
                                 "bob 2036-06-15T12:30:00.250Z free",
@@ -170,7 +170,7 @@ class ReleasedTablesIT {
         assertThat(reminders.list("renewals")).singleElement().satisfies(leap -> {
             assertThat(leap.recurrence()).hasValue("cron:0 0 2 29 2 FRI Europe/Berlin");
             assertThat(leap.next()).hasValue(Instant.parse("2036-02-29T01:00:00Z"));
-            assertThat(reminders.about(leap, String.class)).isEqualTo("hall");
+            assertThat(reminders.payload(leap, String.class)).isEqualTo("hall");
         });
     }
 

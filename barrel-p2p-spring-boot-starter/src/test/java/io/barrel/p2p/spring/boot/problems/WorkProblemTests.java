@@ -150,7 +150,7 @@ class WorkProblemTests extends ProblemRows {
         begins("error", "letters");
         endsAfter("fire it again", () -> {
             broken = false;
-            cluster.join(reminders.comeNow("letters", "alice"));
+            cluster.join(reminders.fireNow("letters", "alice"));
         });
     }
 

@@ -209,7 +209,7 @@ class ExactlyOnceTests {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(schedules.runNow("rare")).succeedsWithin(PATIENCE));
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(reminders.comeNow("extra", "rare"))
+                    .untilAsserted(() -> assertThat(reminders.fireNow("extra", "rare"))
                             .succeedsWithin(PATIENCE)
                             .isEqualTo(true));
             await().atMost(PATIENCE)

@@ -38,10 +38,10 @@ class P2pRemindersTests {
     @Test
     void bufferCanBeUsedAgain() {
         given(reminders.schedule(any(), any(), any())).willReturn(CompletableFuture.completedStage(null));
-        ByteBuffer about = ByteBuffer.wrap(new byte[] {1, 2});
+        ByteBuffer payload = ByteBuffer.wrap(new byte[] {1, 2});
         Reminder tomorrow = Reminder.in(Duration.ofDays(1));
-        typed.schedule("t", "a", tomorrow, about);
-        typed.schedule("t", "a", tomorrow, about);
+        typed.schedule("t", "a", tomorrow, payload);
+        typed.schedule("t", "a", tomorrow, payload);
         verify(reminders, times(2)).schedule("t", "a", tomorrow.payload(new byte[] {1, 2}));
     }
 
@@ -81,12 +81,23 @@ class P2pRemindersTests {
     }
 
     @Test
-    void whatAReminderIsAboutIsReadWithItsType() {
+    void payloadIsReadWithItsType() {
         ReminderStatus reminder = mock();
         given(reminder.payload()).willAnswer(call -> StandardCharsets.UTF_8.encode("alice"));
-        assertThat(typed.about(reminder, String.class)).isEqualTo("alice");
+        assertThat(typed.payload(reminder, String.class)).isEqualTo("alice");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> typed.about(reminder, Integer.class))
+                .isThrownBy(() -> typed.payload(reminder, Integer.class))
                 .withMessageContaining("the reminder cannot be deserialized as java.lang.Integer");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void deprecatedNamesWorkWithAMockThatStubsOnlyThem() {
+        ReminderStatus reminder = mock();
+        given(reminder.payload()).willReturn(StandardCharsets.UTF_8.encode("alice"));
+        given(reminders.comeNow("t", "a")).willReturn(CompletableFuture.completedStage(true));
+
+        assertThat(typed.about(reminder, String.class)).isEqualTo("alice");
+        assertThat(typed.comeNow("t", "a")).isCompletedWithValue(true);
     }
 }
