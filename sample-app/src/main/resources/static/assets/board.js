@@ -1,6 +1,6 @@
 // Shows the node's data on the page, and sends its requests.
 
-import {announce, byId, clock, code, element, fillTable, focusableWhileItScrolls, mark, millis, say} from "./dom.js";
+import {announce, byId, clock, code, element, fillTable, focusableWhileItScrolls, mark, millis, setText} from "./dom.js";
 import {follow, heard, Refused, request, send, silent} from "./node.js";
 import {showPicture, uploadPicture} from "./pictures.js";
 import {showReminders} from "./reminders.js";
@@ -46,7 +46,7 @@ function showNode(node) {
         ];
     byId("node").replaceChildren(...facts.map(([term, fact]) =>
         element("div", {}, element("dt", {}, term), element("dd", {}, fact))));
-    say(byId("name"), node === null ? "This node is stopped" : node.id);
+    setText(byId("name"), node === null ? "This node is stopped" : node.id);
     document.title = node === null ? "Barrel P2P board" : `${node.id} – Barrel P2P board`;
 }
 
@@ -98,7 +98,7 @@ function showReports(reports) {
 
 function showMembers({members, total, suspicions, leader}) {
     const alive = members.filter((member) => member.status === "alive").length;
-    say(byId("members-count"), members.length < total ? `${members.length} of ${total}` : `${alive} alive of ${total}`);
+    setText(byId("members-count"), members.length < total ? `${members.length} of ${total}` : `${alive} alive of ${total}`);
     fillTable("member-table", members, (member) => [
         member.node === leader ? element("span", {}, pageOf(member), " ", mark("leader", "good")) : pageOf(member),
         mark(member.status, STATUS[member.status]),
@@ -125,7 +125,7 @@ function showPeers({active, passive}) {
 }
 
 function showConnections(links) {
-    say(byId("connections-count"), `${links.length}`);
+    setText(byId("connections-count"), `${links.length}`);
     fillTable("connection-table", links, (link) => [
         link.peer,
         code(link.remoteAddress),
@@ -156,12 +156,12 @@ function showMessages(messages) {
         list.lastElementChild.remove();
     }
     byId("messages-none").hidden = messages.length > 0;
-    say(byId("messages-count"), `${messages.length}`);
+    setText(byId("messages-count"), `${messages.length}`);
 }
 
 function showSale(on) {
     byId("sale").checked = on;
-    say(byId("sale-sign"), on ? "Sale: 20 % off" : "");
+    setText(byId("sale-sign"), on ? "Sale: 20 % off" : "");
 }
 
 /** A restarted node counts its events from 1 again. */
@@ -188,7 +188,7 @@ function addEvent(event) {
         list.lastElementChild.remove();
     }
     byId("events-none").hidden = true;
-    say(byId("events-count"), `${list.children.length}`);
+    setText(byId("events-count"), `${list.children.length}`);
 }
 
 function kind(event) {
@@ -317,7 +317,7 @@ async function switchSale() {
         lastSaid.delete("sale");
         lookSoon();
     }
-    say(byId("sale-status"), problem);
+    setText(byId("sale-status"), problem);
 }
 
 document.querySelectorAll(".scroll").forEach((region) => focusableWhileItScrolls(region, region.dataset.name));

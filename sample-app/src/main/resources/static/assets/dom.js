@@ -12,7 +12,7 @@ export function element(name, attributes = {}, ...children) {
 }
 
 /** Sets a text only if it differs: otherwise a screen reader would read it again. */
-export function say(target, text) {
+export function setText(target, text) {
     if (target.textContent !== text) {
         target.textContent = text;
     }

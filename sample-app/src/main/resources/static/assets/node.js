@@ -1,6 +1,6 @@
 // Calls the node, follows its stream of events, and shows whether it answers.
 
-import {byId, say} from "./dom.js";
+import {byId, setText} from "./dom.js";
 
 const RETRY_MILLIS = 2000;
 /** Longer than the node itself waits for another node. */
@@ -89,6 +89,6 @@ export function silent(what) {
 
 function show(text, kind) {
     const status = byId("status");
-    say(status, text);
+    setText(status, text);
     status.className = `status ${kind}`;
 }

@@ -1,6 +1,6 @@
 // Sets reminders, and shows and cancels those that wait.
 
-import {byId, element, say} from "./dom.js";
+import {byId, element, setText} from "./dom.js";
 import {send} from "./node.js";
 
 /** The next one first. Those that are shown already are kept, because a button in them may have the focus. */
@@ -20,7 +20,7 @@ export function showReminders(reminders) {
         }
     });
     byId("reminders-none").hidden = reminders.length > 0;
-    say(byId("reminders-count"), `${reminders.length}`);
+    setText(byId("reminders-count"), `${reminders.length}`);
 }
 
 function waiting({id, at, text}, key) {

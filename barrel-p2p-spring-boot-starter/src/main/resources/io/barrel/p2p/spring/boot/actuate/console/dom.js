@@ -20,7 +20,7 @@ function filled(created, {onclick = null, ...attributes}, children) {
 }
 
 /** Sets a text only if it differs: otherwise a screen reader would read it again. */
-export function say(target, text) {
+export function setText(target, text) {
     if (target.textContent !== text) {
         target.textContent = text;
     }
@@ -44,7 +44,7 @@ function patch(present, fresh) {
     if (present.nodeName !== fresh.nodeName) {
         present.replaceWith(fresh);
     } else if (present instanceof Text) {
-        say(present, fresh.data);
+        setText(present, fresh.data);
     } else {
         present.getAttributeNames().filter((name) => name !== "open" && !fresh.hasAttribute(name)).forEach((name) => present.removeAttribute(name));
         [...fresh.attributes].filter(({name, value}) => present.getAttribute(name) !== value)

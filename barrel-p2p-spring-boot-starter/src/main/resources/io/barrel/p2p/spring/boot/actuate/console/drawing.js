@@ -3,7 +3,7 @@
 import {svg} from "./dom.js";
 import {millis} from "./format.js";
 import {hosts, shortened} from "./names.js";
-import {fit, unclutter} from "./room.js";
+import {fit, unclutter} from "./labels.js";
 
 const FULL_CIRCLE = 2 * Math.PI;
 const NARROW = 480;
@@ -106,19 +106,19 @@ export function drawCluster(canvas, {self, nodes, edges, unanswered, links}) {
 /** How to label the nodes of a cluster, and the circle that leaves room for the labels. */
 function labelling(nodes, shortNames, width, middle) {
     const least = Math.min(middle.x, middle.y);
-    const room = widest(nodes.map((node) => shortened(shortNames.get(node), LONGEST_SPOKE)));
+    const labelWidth = widest(nodes.map((node) => shortened(shortNames.get(node), LONGEST_SPOKE)));
     const whole = nodes.every((node) => shortNames.get(node).length <= LONGEST_SPOKE);
     if (nodes.length <= LEVEL_LABELS && width >= NARROW) {
         const radius = least - 58;
         return {orbit: {x: Math.min(middle.x - 110, radius * 1.4), y: radius}, name: label};
     }
-    if (nodes.length <= LEVEL_LABELS && whole && room <= width / 5) {
+    if (nodes.length <= LEVEL_LABELS && whole && labelWidth <= width / 5) {
         return {
-            orbit: {x: middle.x - room - 20, y: middle.y - 32},
+            orbit: {x: middle.x - labelWidth - 20, y: middle.y - 32},
             name: (at, distance) => line(at, distance + 3, shortNames.get(at.node)),
         };
     }
-    const radius = least - 20 - room;
+    const radius = least - 20 - labelWidth;
     return {
         orbit: {x: radius, y: radius},
         name: (at, distance) => spoke(at, distance, shortNames.get(at.node), nodes.length),

@@ -1,6 +1,6 @@
 // Formats numbers and times.
 
-import {element, say} from "./dom.js";
+import {element, setText} from "./dom.js";
 import {BLANK} from "./text.js";
 
 const SECOND = 1000;
@@ -79,7 +79,7 @@ export function age(instant) {
 /** Updates every age on the page. */
 export function refreshAges() {
     for (const shown of document.querySelectorAll("time.age")) {
-        say(shown, distance(shown.dateTime));
+        setText(shown, distance(shown.dateTime));
     }
 }
 

@@ -1,7 +1,7 @@
 // The header: the node, whether it answers, and how many problems each view has. Its colour is that of the worst problem.
 
 import {addressOf} from "./address.js";
-import {element, render, say} from "./dom.js";
+import {element, render, setText} from "./dom.js";
 import {plural} from "./format.js";
 import {otherNodes, pathOf, Refused, SUMMARY} from "./node.js";
 import {placeOf, TONES} from "./problems.js";
@@ -20,10 +20,10 @@ export function showHeader(current, {answers, failures}) {
 
     document.getElementById("header").className = failure ? "bad" : TONES[known?.severity] ?? "";
     document.title = `${known?.total ? `(${known.total}) ` : ""}${current.title} – ${name} – Barrel P2P console`;
-    say(document.getElementById("node"), name);
-    say(document.getElementById("status"), status(answers.summary, failure));
+    setText(document.getElementById("node"), name);
+    setText(document.getElementById("status"), status(answers.summary, failure));
     health.hidden = !known;
-    say(health, known?.total ? plural(known.total, "problem", "problems") : "No problems");
+    setText(health, known?.total ? plural(known.total, "problem", "problems") : "No problems");
     render(document.getElementById("views"), ...views.map((view) => tab(view, view === current, known?.problems ?? [])));
     showOtherNodes();
 }

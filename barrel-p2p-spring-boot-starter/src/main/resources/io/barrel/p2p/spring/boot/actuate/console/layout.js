@@ -1,7 +1,7 @@
 // The panels of one view on the page.
 
 import {parameter} from "./address.js";
-import {element, say} from "./dom.js";
+import {element, setText} from "./dom.js";
 import {Refused, SUMMARY} from "./node.js";
 
 export class Layout {
@@ -33,7 +33,7 @@ export class Layout {
     showFailures(failures) {
         for (const {reads, error} of this.#panels) {
             const failure = reads().map((path) => failures.get(path)).find(Boolean);
-            say(error, failure instanceof Refused ? failure.message : failure ? "The node does not answer." : "");
+            setText(error, failure instanceof Refused ? failure.message : failure ? "The node does not answer." : "");
         }
     }
 
@@ -54,7 +54,7 @@ export class Layout {
             element("h2", {id: `${panel.id}-title`}, panel.title, " ", count), error);
         section.hidden = Boolean(panel.optional);
         const {content, update, details = () => []} = panel.build({
-            count: (text) => say(count, text),
+            count: (text) => setText(count, text),
             show: (visible) => section.toggleAttribute("hidden", !visible),
         });
         section.append(content);

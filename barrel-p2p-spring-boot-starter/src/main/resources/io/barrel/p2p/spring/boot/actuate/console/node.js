@@ -1,11 +1,11 @@
 // Calls one node. A load balancer may hand a request to any node, so each request names the one that the page shows,
 // and is repeated while others refuse it.
 
-const PATIENCE_MILLIS = 10_000;
+const TIMEOUT_MILLIS = 10_000;
 /** With this many attempts for each node, a balancer that chooses at random fails one request in 20,000 at most. */
 const ATTEMPTS_PER_NODE = 10;
-const MOST_NODES = 50;
-const MOST_PAUSE_MILLIS = 50;
+const MAX_NODES = 50;
+const MAX_PAUSE_MILLIS = 50;
 const UNAUTHORIZED = 401;
 const FORBIDDEN = 403;
 const MISDIRECTED = 421;
@@ -93,7 +93,7 @@ async function readSummary() {
 }
 
 async function get(url) {
-    return (await send(url, {headers: HEADERS, cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MILLIS)})).json();
+    return (await send(url, {headers: HEADERS, cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS)})).json();
 }
 
 /** Carries out an operation, and returns its JSON. */
@@ -118,7 +118,7 @@ function write(method, path, body, headers) {
 /** Repeats only what another node has refused. After any other failure, the request may have taken effect. */
 async function repeated(request) {
     const answered = new Set();
-    for (let attempt = 0; attempt < ATTEMPTS_PER_NODE * Math.min(answered.size + 2, MOST_NODES); attempt++) {
+    for (let attempt = 0; attempt < ATTEMPTS_PER_NODE * Math.min(answered.size + 2, MAX_NODES); attempt++) {
         try {
             return await request();
         } catch (failure) {
@@ -129,7 +129,7 @@ async function repeated(request) {
             remember(failure.node);
         }
         // At random, or concurrent requests could stay in step with the balancer's turns.
-        await new Promise((resume) => setTimeout(resume, Math.random() * Math.min(5 * attempt, MOST_PAUSE_MILLIS)));
+        await new Promise((resume) => setTimeout(resume, Math.random() * Math.min(5 * attempt, MAX_PAUSE_MILLIS)));
     }
     const who = answered.size === 1 ? [...answered][0] : `${answered.size} other nodes`;
     throw new Refused(`${target === ANY ? "A node of this release" : target} was not reached: only ${who} answered. It is gone or not ready,`
@@ -140,7 +140,7 @@ function remember(node) {
     if (node) {
         others.delete(node);
         others.add(node);
-        [...others].slice(0, -MOST_NODES).forEach((oldest) => others.delete(oldest));
+        [...others].slice(0, -MAX_NODES).forEach((oldest) => others.delete(oldest));
     }
 }
 
@@ -158,8 +158,8 @@ async function send(url, options) {
     if (body?.error === "wrong_node" || body?.reason === GUARD_REFUSED) {
         throw new Misdirected(body.node);
     }
-    const said = type.startsWith("text/plain") ? await response.text() : body?.detail ?? body?.message ?? "";
-    const reason = typeof body?.reason === "string" ? body.reason : `HTTP ${response.status}${said ? `: ${said}`.slice(0, 500) : "."}`;
+    const detail = type.startsWith("text/plain") ? await response.text() : body?.detail ?? body?.message ?? "";
+    const reason = typeof body?.reason === "string" ? body.reason : `HTTP ${response.status}${detail ? `: ${detail}`.slice(0, 500) : "."}`;
     throw new Refused(response.status === FORBIDDEN && others.size > 0 ? `${reason} ${SESSIONS}` : reason, response.status);
 }
 

@@ -1,6 +1,6 @@
 // Buttons for operations of the node. Each asks before it acts, and reports the result.
 
-import {element, say} from "./dom.js";
+import {element, setText} from "./dom.js";
 import {operate, Refused} from "./node.js";
 import {BLANK, prose} from "./text.js";
 
@@ -54,11 +54,11 @@ function ask(operation, button) {
             return;
         }
         confirm.ariaDisabled = "true";
-        say(error, "");
-        const {text, done} = await carryOut(operation, Object.fromEntries(inputs.map(({control}) => [control.name, control.value])));
+        setText(error, "");
+        const {text, done} = await execute(operation, Object.fromEntries(inputs.map(({control}) => [control.name, control.value])));
         confirm.ariaDisabled = "false";
         if (dialog.open && !done) {
-            say(error, text);
+            setText(error, text);
         } else {
             dialog.close();
             report(text, done);
@@ -82,7 +82,7 @@ function input({name, label, value = "", multiline, optional}) {
     return {control, label: element("label", {}, label, control)};
 }
 
-async function carryOut({title, path, body, result, send = operate}, entered) {
+async function execute({title, path, body, result, send = operate}, entered) {
     try {
         const answer = await send(path, {...body, ...entered});
         return {done: true, text: `${title}: done. ${result(answer)}`};

@@ -15,9 +15,9 @@ export const authentication = {
             empty: "None.",
             key: (attempt) => attempt.who,
             columns: [
-                {title: "Dialled by", of: (attempt) => attempt.who},
-                {title: "Succeeded", of: (attempt) => `${attempt.ok}`, kind: "number"},
-                {title: "Failed", of: (attempt) => `${attempt.fail}`, kind: "number"},
+                {title: "Dialled by", value: (attempt) => attempt.who},
+                {title: "Succeeded", value: (attempt) => `${attempt.ok}`, kind: "number"},
+                {title: "Failed", value: (attempt) => `${attempt.fail}`, kind: "number"},
             ],
         });
         const failures = new Table({
@@ -25,9 +25,9 @@ export const authentication = {
             empty: "No handshake failed.",
             key: (failure) => failure.reason,
             columns: [
-                {title: "Reason", of: (failure) => failure.reason},
-                {title: "Share", of: (failure) => bar(failure.count / failure.all)},
-                {title: "Handshakes", of: (failure) => `${failure.count}`, kind: "number"},
+                {title: "Reason", value: (failure) => failure.reason},
+                {title: "Share", value: (failure) => bar(failure.count / failure.all)},
+                {title: "Handshakes", value: (failure) => `${failure.count}`, kind: "number"},
             ],
         });
         const settings = element("div");

@@ -44,9 +44,9 @@ export const backups = {
             empty: "This node has no backup or export.",
             key: ({file}) => file,
             columns: [
-                {title: "File", of: ({file}) => file},
-                {title: "Size", of: (file) => bytes(file.bytes), kind: "number"},
-                {title: "Written", of: ({modified}) => moment(modified)},
+                {title: "File", value: ({file}) => file},
+                {title: "Size", value: (file) => bytes(file.bytes), kind: "number"},
+                {title: "Written", value: ({modified}) => moment(modified)},
             ],
             pager: {list: "files", label: "Search files"},
         });

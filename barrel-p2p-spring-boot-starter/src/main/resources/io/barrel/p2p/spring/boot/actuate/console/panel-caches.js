@@ -18,10 +18,10 @@ export const caches = {
             empty: "This node has no cache whose evictions reach all nodes. With Caffeine, a method with @Cacheable has one.",
             key: (cache) => cache.cache,
             columns: [
-                {title: "Cache", of: (cache) => cache.cache},
-                {title: "Values", of: (cache) => number(cache.entries), kind: "number"},
-                {title: "Hit ratio", of: hitRatio, kind: "number"},
-                {title: "Actions", of: (cache, answers) => actions(answers, empty(cache)), kind: "actions"},
+                {title: "Cache", value: (cache) => cache.cache},
+                {title: "Values", value: (cache) => number(cache.entries), kind: "number"},
+                {title: "Hit ratio", value: hitRatio, kind: "number"},
+                {title: "Actions", value: (cache, answers) => actions(answers, empty(cache)), kind: "actions"},
             ],
             pager: {list: "caches", label: "Search caches"},
         });
@@ -30,8 +30,8 @@ export const caches = {
             empty: "None.",
             key: (manager) => manager.cacheManager,
             columns: [
-                {title: "Cache manager", of: (manager) => manager.cacheManager},
-                {title: "Reason", of: (manager) => manager.reason, kind: "cut"},
+                {title: "Cache manager", value: (manager) => manager.cacheManager},
+                {title: "Reason", value: (manager) => manager.reason, kind: "cut"},
             ],
             opens: "manager",
             details: detailsOf(({cacheManager, type, reason}, answers) =>

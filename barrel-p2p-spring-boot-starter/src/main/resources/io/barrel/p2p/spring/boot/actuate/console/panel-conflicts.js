@@ -15,9 +15,9 @@ export const conflicts = {
             empty: "None.",
             key: ({name}) => name,
             columns: [
-                {title: "Name", of: ({name}) => name},
-                {title: "Kind", of: ({uses}) => distinct(uses, "kind").join(", ")},
-                {title: "Also used by", of: ({uses}) => distinct(uses, "application").join(", ")},
+                {title: "Name", value: ({name}) => name},
+                {title: "Kind", value: ({uses}) => distinct(uses, "kind").join(", ")},
+                {title: "Also used by", value: ({uses}) => distinct(uses, "application").join(", ")},
             ],
             opens: "conflict",
             details: detailsOf(({name}, answers) => [

@@ -4,7 +4,7 @@ import {element, focusableWhileItScrolls} from "./dom.js";
 import {clock} from "./format.js";
 import {message} from "./text.js";
 
-const MOST = 200;
+const MAX_EVENTS = 200;
 const GOOD = new Set(["peer_up", "member_up", "node_joined", "service_registered"]);
 const BAD = new Set(["member_suspected", "member_down", "authentication_failed", "node_revoked", "service_down"]);
 
@@ -29,12 +29,12 @@ export const events = {
                 }
                 const fresh = newestFirst.filter((event) => event.sequence > shown);
                 list.prepend(...fresh.map(item));
-                while (list.children.length > MOST) {
+                while (list.children.length > MAX_EVENTS) {
                     list.lastElementChild.remove();
                 }
                 shown = total;
                 none.hidden = list.children.length > 0;
-                frame.count(total > MOST ? `last ${MOST} of ${total}` : `${total}`);
+                frame.count(total > MAX_EVENTS ? `last ${MAX_EVENTS} of ${total}` : `${total}`);
                 // Only set now, so that screen readers announce new events but not the first ones.
                 log.setAttribute("role", "log");
                 log.setAttribute("aria-label", "Events, newest first");

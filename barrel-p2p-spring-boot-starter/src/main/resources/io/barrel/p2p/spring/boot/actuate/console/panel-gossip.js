@@ -15,9 +15,9 @@ export const gossip = {
             empty: "No neighbours.",
             key: (edge) => edge.node,
             columns: [
-                {title: "Neighbour", of: (edge) => edge.node},
-                {title: "Edge", of: (edge) => mark(edge.kind, edge.kind)},
-                {title: "Broadcasts", of: (edge) => (edge.kind === "eager" ? "sent in full" : "announced by id")},
+                {title: "Neighbour", value: (edge) => edge.node},
+                {title: "Edge", value: (edge) => mark(edge.kind, edge.kind)},
+                {title: "Broadcasts", value: (edge) => (edge.kind === "eager" ? "sent in full" : "announced by id")},
             ],
         });
         const numbers = element("div");

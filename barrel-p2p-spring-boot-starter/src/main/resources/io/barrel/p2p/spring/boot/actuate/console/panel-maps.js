@@ -21,9 +21,9 @@ export const maps = {
             empty: "No map has an entry.",
             key: (map) => map.map,
             columns: [
-                {title: "Map", of: (map) => map.map},
-                {title: "Entries", of: (map) => number(map.entries), kind: "number"},
-                {title: "From a newer version", of: (map) => (map.hidden ? number(map.hidden) : BLANK), kind: "number"},
+                {title: "Map", value: (map) => map.map},
+                {title: "Entries", value: (map) => number(map.entries), kind: "number"},
+                {title: "From a newer version", value: (map) => (map.hidden ? number(map.hidden) : BLANK), kind: "number"},
             ],
             pager: {list: "maps", label: "Search maps"},
             opens: "map",
@@ -47,9 +47,9 @@ function details(map) {
         empty: "None.",
         key: (entry) => entry.key,
         columns: [
-            {title: "Key", of: (entry) => entry.key},
-            {title: "Value", of: (entry) => entry.value, kind: "cut code"},
-            {title: "Actions", of: (entry, answers) => actions(answers, ...operations(map, entry)), kind: "actions"},
+            {title: "Key", value: (entry) => entry.key},
+            {title: "Value", value: (entry) => entry.value, kind: "cut code"},
+            {title: "Actions", value: (entry, answers) => actions(answers, ...operations(map, entry)), kind: "actions"},
         ],
         pager: {list: "map", label: "Search keys"},
         opens: "map.key",
@@ -65,7 +65,7 @@ function details(map) {
             if (page) {
                 entries.updatePage(page.entries.map((entry) => ({...entry, shown: page.valuesShown})), page.matching, answers);
                 render(below, ...toolbar(answers, put(map)),
-                    element("p", {class: "says"}, page.valuesShown ? "" : prose("Values are hidden unless barrel.p2p.map.show-values is true.")));
+                    element("p", {class: "remark"}, page.valuesShown ? "" : prose("Values are hidden unless barrel.p2p.map.show-values is true.")));
             }
         },
     };

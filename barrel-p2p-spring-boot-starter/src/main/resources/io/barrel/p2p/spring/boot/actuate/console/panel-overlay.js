@@ -2,7 +2,7 @@
 
 import {parameter, replaceParameters} from "./address.js";
 import {consoles, together} from "./cluster.js";
-import {element, say, svg} from "./dom.js";
+import {element, setText, svg} from "./dom.js";
 import {drawCluster, drawNode} from "./drawing.js";
 import {age, millis, plural} from "./format.js";
 import {Table} from "./table.js";
@@ -14,7 +14,7 @@ export const overlay = {
     reads: () => ["views", "gossip", "members"],
     build(frame) {
         const canvas = svg("svg", {class: "drawing", role: "group", "aria-label": "Loading"});
-        const says = element("p", {class: "says"}, "");
+        const remark = element("p", {class: "remark"}, "");
         const tables = {node: nodeTables(), cluster: clusterTables()};
         const details = element("details", {}, element("summary", {}, "Show as tables"),
             tables.node.element, tables.cluster.element);
@@ -25,7 +25,7 @@ export const overlay = {
             if (latest !== null && (!isWhole() || latest.overlay) && canvas.clientWidth > 0 && !canvas.matches(":active")) {
                 const text = isWhole() ? cluster(canvas, latest, tables.cluster) : own(canvas, latest, tables.node);
                 canvas.setAttribute("aria-label", text);
-                say(says, text);
+                setText(remark, text);
             }
         };
         tables.cluster.element.hidden = true;
@@ -36,7 +36,7 @@ export const overlay = {
         new ResizeObserver(redraw).observe(choice);
         canvas.addEventListener("pointerup", () => setTimeout(redraw));
         return {
-            content: element("div", {class: "stack"}, choice, canvas, explained.element, says, details),
+            content: element("div", {class: "stack"}, choice, canvas, explained.element, remark, details),
             details: () => (isWhole() ? ["overlay"] : []),
             update(answers) {
                 const whole = isWhole();
@@ -46,7 +46,7 @@ export const overlay = {
                 tables.cluster.element.hidden = !whole;
                 explained.show(whole);
                 if (whole && !answers.overlay) {
-                    say(says, "Asking the members…");
+                    setText(remark, "Asking the members…");
                 }
                 redraw();
             },
@@ -110,15 +110,15 @@ function own(canvas, {summary, views, gossip, members}, tables) {
 }
 
 /** Draws the views of all members. Returns a sentence that describes them. */
-function cluster(canvas, {summary, members, overlay: told}, tables) {
-    const {nodes, edges, unanswered} = together(told);
+function cluster(canvas, {summary, members, overlay: reports}, tables) {
+    const {nodes, edges, unanswered} = together(reports);
     const links = consoles(summary.node, members.members);
     drawCluster(canvas, {self: summary.node.id, nodes, edges, unanswered, links});
-    tables.nodes.update(told.nodes);
-    tables.unanswered.update(told.unanswered);
+    tables.nodes.update(reports.nodes);
+    tables.unanswered.update(reports.unanswered);
     const eager = edges.filter((edge) => edge.kind === "eager").length;
-    const silent = told.unanswered.length === 0 ? "" : ` ${told.unanswered.length} did not answer.`;
-    return `${plural(told.nodes.length, "member reports", "members report")} ${plural(edges.length, "edge", "edges")}:`
+    const silent = reports.unanswered.length === 0 ? "" : ` ${reports.unanswered.length} did not answer.`;
+    return `${plural(reports.nodes.length, "member reports", "members report")} ${plural(edges.length, "edge", "edges")}:`
         + ` ${eager} eager, ${edges.length - eager} lazy.${silent}`;
 }
 
@@ -128,11 +128,11 @@ function nodeTables() {
         empty: "No neighbours.",
         key: (peer) => peer.node,
         columns: [
-            {title: "Node", of: (peer) => peer.node},
-            {title: "Edge", of: (peer) => (peer.kind === BLANK ? BLANK : mark(peer.kind, peer.kind))},
-            {title: "RTT", of: (peer) => millis(peer.rttMillis), kind: "number"},
-            {title: "Since", of: (peer) => age(peer.since)},
-            {title: "Address", of: (peer) => peer.address, kind: "code"},
+            {title: "Node", value: (peer) => peer.node},
+            {title: "Edge", value: (peer) => (peer.kind === BLANK ? BLANK : mark(peer.kind, peer.kind))},
+            {title: "RTT", value: (peer) => millis(peer.rttMillis), kind: "number"},
+            {title: "Since", value: (peer) => age(peer.since)},
+            {title: "Address", value: (peer) => peer.address, kind: "code"},
         ],
     });
     const passive = new Table({
@@ -140,10 +140,10 @@ function nodeTables() {
         empty: "No passive peers.",
         key: (peer) => peer.node,
         columns: [
-            {title: "Node", of: (peer) => peer.node},
-            {title: "Last seen", of: (peer) => age(peer.lastSeen)},
-            {title: "Failures", of: (peer) => `${peer.failures}`, kind: "number"},
-            {title: "Address", of: (peer) => peer.address, kind: "code"},
+            {title: "Node", value: (peer) => peer.node},
+            {title: "Last seen", value: (peer) => age(peer.lastSeen)},
+            {title: "Failures", value: (peer) => `${peer.failures}`, kind: "number"},
+            {title: "Address", value: (peer) => peer.address, kind: "code"},
         ],
     });
     return {active, passive, element: element("div", {class: "stack"}, active.element, passive.element)};
@@ -155,8 +155,8 @@ function clusterTables() {
         empty: "No member answered.",
         key: (node) => node.node,
         columns: [
-            {title: "Node", of: (node) => node.node},
-            {title: "Neighbours", of: (node) => neighbours(node.neighbours)},
+            {title: "Node", value: (node) => node.node},
+            {title: "Neighbours", value: (node) => neighbours(node.neighbours)},
         ],
     });
     const unanswered = new Table({
@@ -164,8 +164,8 @@ function clusterTables() {
         empty: "All answered.",
         key: (node) => node.node,
         columns: [
-            {title: "Node", of: (node) => node.node},
-            {title: "Reason", of: (node) => node.reason},
+            {title: "Node", value: (node) => node.node},
+            {title: "Reason", value: (node) => node.reason},
         ],
     });
     return {nodes, unanswered, element: element("div", {class: "stack"}, nodes.element, unanswered.element)};

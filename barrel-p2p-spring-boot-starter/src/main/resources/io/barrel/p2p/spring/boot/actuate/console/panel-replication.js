@@ -1,4 +1,4 @@
-// Whether this node has the cluster's maps, reminders and jobs, and how much room they take.
+// Whether this node has the cluster's maps, reminders and jobs, and how much space they take.
 
 import {advice} from "./advice.js";
 import {element, render} from "./dom.js";

@@ -6,22 +6,22 @@ import {detailsOf, Table} from "./table.js";
 import {BLANK, facts, mark, message} from "./text.js";
 
 /** A table of runs that ended, for the details of a `job` or a `topic`. Those of a topic name their reminders. */
-export function lastRuns(of) {
+export function lastRuns(subject) {
     return new Table({
         caption: "Last runs, latest first",
         empty: "None has ended yet.",
         key: (run) => `${run.startedAt} ${run.node} ${run.reminder ?? run.attempt}`,
         columns: [
-            ...(of === "topic" ? [{title: "Reminder", of: (run) => run.reminder}] : []),
-            {title: "Scheduled for", of: (run) => moment(run.scheduledFor)},
-            {title: "Started", of: (run) => moment(run.startedAt)},
-            {title: "Duration", of: (run) => duration(run.tookMillis), kind: "number"},
-            {title: "Node", of: (run) => run.node},
-            {title: "Attempt", of: (run) => `${run.attempt}`, kind: "number"},
-            {title: "Result", of: ({error, givenUp}) => (error ? mark(givenUp ? "given up" : "failed", "bad") : mark("done", "good"))},
-            {title: "Error", of: shortError, kind: "cut"},
+            ...(subject === "topic" ? [{title: "Reminder", value: (run) => run.reminder}] : []),
+            {title: "Scheduled for", value: (run) => moment(run.scheduledFor)},
+            {title: "Started", value: (run) => moment(run.startedAt)},
+            {title: "Duration", value: (run) => duration(run.tookMillis), kind: "number"},
+            {title: "Node", value: (run) => run.node},
+            {title: "Attempt", value: (run) => `${run.attempt}`, kind: "number"},
+            {title: "Result", value: ({error, givenUp}) => (error ? mark(givenUp ? "given up" : "failed", "bad") : mark("done", "good"))},
+            {title: "Error", value: shortError, kind: "cut"},
         ],
-        opens: `${of}.run`,
+        opens: `${subject}.run`,
         details: detailsOf((run) => [facts([["Error", run.error ? causes(run.error) : "none"]])]),
     });
 }

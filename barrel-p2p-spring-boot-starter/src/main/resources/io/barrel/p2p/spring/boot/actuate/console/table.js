@@ -6,7 +6,7 @@ import {PAGE_SIZE, Pager} from "./pager.js";
 import {BLANK} from "./text.js";
 
 /**
- * - `columns`: [{title, of: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is "number", "code",
+ * - `columns`: [{title, value: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is "number", "code",
  *   "cut" for a text of which one line is shown, "actions", or missing.
  * - `key`: item => what identifies its row.
  * - `pager`: the options of a {@link Pager}, if the list can be long; `text`: item => what is searched, by default the key.
@@ -19,7 +19,7 @@ export class Table {
     #pager;
     #head;
     #body = element("tbody", {role: "rowgroup"});
-    #missing = element("p", {class: "says"});
+    #missing = element("p", {class: "remark"});
     #rows = new Map();
     #open = null;
 
@@ -123,8 +123,8 @@ export class Table {
         const {columns, key, opens} = this.#options;
         const row = this.#rows.get(key(item)) ?? element("tr", {role: "row", onclick: opens ? toggle : null});
         row.className = isOpen ? "opens open" : opens ? "opens" : "";
-        render(row, ...columns.map(({title, of, kind = ""}, i) => {
-            const value = of(item, answers);
+        render(row, ...columns.map(({title, value: valueOf, kind = ""}, i) => {
+            const value = valueOf(item, answers);
             const attributes = {class: value === BLANK ? `${kind} blank` : kind, "data-title": title};
             // Longer than this, a name may be cut.
             const line = typeof value === "string" ? element("span", {class: "line", title: value.length > 24 ? value : null}, value) : value;

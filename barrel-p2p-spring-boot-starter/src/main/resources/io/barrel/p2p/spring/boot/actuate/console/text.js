@@ -6,7 +6,7 @@ import {element} from "./dom.js";
 export const BLANK = "–";
 
 const LONGEST_MESSAGE = 220;
-const MOST_NAMES = 4;
+const MAX_NAMES = 4;
 
 /** A sentence whose names and addresses do not break at a hyphen or a slash. */
 export function prose(text) {
@@ -33,7 +33,7 @@ export function names(all) {
 
 /** As {@link names}, but only the first few. */
 export function someNames(all) {
-    return names(all.length > MOST_NAMES ? [...all.slice(0, MOST_NAMES - 1), `${all.length - MOST_NAMES + 1} more`] : all);
+    return names(all.length > MAX_NAMES ? [...all.slice(0, MAX_NAMES - 1), `${all.length - MAX_NAMES + 1} more`] : all);
 }
 
 /** A list of terms and their values. Terms without a value are left out. */

@@ -1,8 +1,8 @@
-// Makes room for texts in a drawing. The texts are measured, so they must be on the page.
+// Fits the labels into a drawing. They are measured, so they must be on the page.
 
 import {shortened} from "./names.js";
 
-const LEAST_LETTERS = 7;
+const MIN_LETTERS = 7;
 const MARGIN = 2;
 /** How far a text may be moved up or down. */
 const NUDGES = [0, -9, 9, -18, 18];
@@ -17,9 +17,9 @@ export function fit(texts, width) {
             const aside = Math.max(0, MARGIN - box.x) - Math.max(0, box.x + box.width + MARGIN - width);
             move(text, aside, 0);
         } else {
-            const room = (anchor === "end" ? x : width - x) - MARGIN;
+            const maxWidth = (anchor === "end" ? x : width - x) - MARGIN;
             const lines = text.children.length > 0 ? [...text.children] : [text];
-            lines.forEach((line) => shorten([line], () => line.getComputedTextLength() <= room));
+            lines.forEach((line) => shorten([line], () => line.getComputedTextLength() <= maxWidth));
         }
     }
 }
@@ -33,7 +33,7 @@ function move(text, aside, down) {
 function shorten(lines, isEnough) {
     const whole = lines.map((line) => line.textContent);
     const longest = Math.max(...whole.map((text) => text.length));
-    for (let letters = longest; letters >= LEAST_LETTERS; letters--) {
+    for (let letters = longest; letters >= MIN_LETTERS; letters--) {
         lines.forEach((line, i) => {
             line.textContent = shortened(whole[i], letters);
         });
