@@ -76,7 +76,6 @@
         <shedlock.version>7.10.0</shedlock.version>
         <db-scheduler.version>16.7.1</db-scheduler.version>
         <archunit.version>1.5.0</archunit.version>
-        <asm.version>9.9.1</asm.version>
         <jazzer.version>0.30.0</jazzer.version>
         <xchart.version>3.8.8</xchart.version>
         <jmh.version>1.37</jmh.version>
@@ -252,11 +251,6 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit-junit5</artifactId>
                 <version>${archunit.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.ow2.asm</groupId>
-                <artifactId>asm-commons</artifactId>
-                <version>${asm.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.code-intelligence</groupId>

@@ -261,11 +261,6 @@ keep com.google.protobuf.MapEntry</echo>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
-                    <groupId>org.ow2.asm</groupId>
-                    <artifactId>asm-commons</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
                     <groupId>com.tngtech.archunit</groupId>
                     <artifactId>archunit-junit5</artifactId>
                     <scope>test</scope>
@@ -280,7 +275,7 @@ keep com.google.protobuf.MapEntry</echo>
                     <artifactId>logback-classic</artifactId>
                     <scope>test</scope>
                 </dependency>
-                <!-- The cores of earlier releases need it, and tests make certificates of other kinds with it. -->
+                <!-- Tests make certificates of other kinds with it. -->
                 <dependency>
                     <groupId>org.bouncycastle</groupId>
                     <artifactId>bcpkix-jdk18on</artifactId>
