@@ -1,8 +1,8 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Writes to nodes and records what they acknowledge, so that nodes are judged by that and not by each other. Any thread. */
 final class AcknowledgedWrites {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(5);
 
     /** Well below the number of changes that may wait on a node. */
     private static final int BATCH = 2_000;
@@ -35,7 +33,7 @@ final class AcknowledgedWrites {
                     .map(key -> change.apply(key).toCompletableFuture())
                     .toArray(CompletableFuture<?>[]::new);
             CompletableFuture.allOf(batch)
-                    .orTimeout(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .orTimeout(PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();
         }
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -156,7 +157,7 @@ class AdmissionTests extends LocalNodesTest {
         awaitRejected(a, b);
         double before = shuffles(a) + shuffles(b);
 
-        await().atMost(30, TimeUnit.SECONDS).until(() -> shuffles(a) + shuffles(b) >= before + 8);
+        await().atMost(AWAIT_TIMEOUT).until(() -> shuffles(a) + shuffles(b) >= before + 8);
 
         assertThat(candidates)
                 .filteredOn(candidate -> candidate.node().equals(B))
@@ -175,7 +176,7 @@ class AdmissionTests extends LocalNodesTest {
     /** Both ends count the refusal, and no other failure, in status and metric, and report it by an event. */
     private static void awaitRejected(LocalNode by, LocalNode refused) {
         for (LocalNode node : List.of(by, refused)) {
-            await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> {
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 assertThat(node.p2p.authentication().orElseThrow().failures()).containsOnlyKeys(AuthFailure.REJECTED);
                 assertThat(counted(node, "barrel.p2p.dist.auth.failures", "reason", "rejected"))
                         .isPositive();

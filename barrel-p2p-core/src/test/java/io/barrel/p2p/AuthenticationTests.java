@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -160,7 +160,7 @@ class AuthenticationTests extends LocalNodesTest {
 
     private void assertStillServes(LocalNode node) {
         LocalNode friend = start("friend", auth(TrustMode.TOFU, SECRET).andThen(to(node))::apply);
-        await().atMost(30, TimeUnit.SECONDS)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(node.activePeers()).contains(friend.name));
     }
 
@@ -168,7 +168,7 @@ class AuthenticationTests extends LocalNodesTest {
     private static void awaitRefusal(LocalNode by, LocalNode refused, AuthFailure reason) {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         by.p2p.metrics().bindTo(meters);
-        await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(by.p2p.authentication().orElseThrow().failures()).containsKey(reason);
             assertThat(meters.get("barrel.p2p.dist.auth.failures")
                             .tag("reason", reason.word())

@@ -2,6 +2,7 @@ package io.barrel.p2p;
 
 import static io.barrel.p2p.backup.ImportMode.KEEP_VERSIONS;
 import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +20,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,8 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Backups of real nodes, and the files beside their stores. */
 class BackupTests extends BackupsTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private void restore(BackupFile backup, String node) throws IOException {
         Files.copy(

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,7 +19,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An authenticated node over real QUIC that sends false data: contained, counted and logged. */
 class ByzantineMemberTests {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final String SERVICES = "barrel_p2p:services";
     private static final NodeId LIAR = NodeId.of("liar@test");
     private static final int LARGEST = 1 << 20;

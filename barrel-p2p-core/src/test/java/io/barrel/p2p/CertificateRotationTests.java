@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 /** Nodes rotate their certificates under load, over real QUIC. */
 class CertificateRotationTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
     private static final int NODES = 3;
     private static final int ROTATIONS = 4;
 
@@ -105,10 +105,10 @@ class CertificateRotationTests extends LocalNodesTest {
                 assertThat(result.restartRequired()).isFalse();
             }
             long before = answered.sum();
-            await().atMost(AWAIT_TIMEOUT).until(() -> answered.sum() > before + 500);
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> answered.sum() > before + 500);
         }
 
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.p2p.connections())
                                 .hasSize(NODES - 1)

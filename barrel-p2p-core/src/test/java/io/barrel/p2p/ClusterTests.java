@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -174,7 +175,7 @@ class ClusterTests extends LocalNodesTest {
                     .succeedsWithin(Duration.ofSeconds(30));
             assertThat(hub.views().active()).hasSizeLessThanOrEqualTo(LocalNode.QUICK.activeSize());
         }
-        await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> ViewAssertions.assertSound(nodes));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> ViewAssertions.assertSound(nodes));
     }
 
     @Test
@@ -260,7 +261,7 @@ class ClusterTests extends LocalNodesTest {
     }
 
     private static void awaitFullMesh(LocalNode... mesh) {
-        await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             for (LocalNode node : mesh) {
                 Set<NodeId> others = new HashSet<>();
                 for (LocalNode other : mesh) {

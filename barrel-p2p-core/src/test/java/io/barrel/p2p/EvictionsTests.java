@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.KeyHash;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /** Evictions among nodes on loopback. */
 class EvictionsTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final KeyHash KEY = KeyHash.of("apple");
 
     /** What a cache was notified of: its key, or "all". */

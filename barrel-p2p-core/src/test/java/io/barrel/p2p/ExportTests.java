@@ -2,6 +2,7 @@ package io.barrel.p2p;
 
 import static io.barrel.p2p.backup.ImportMode.KEEP_VERSIONS;
 import static io.barrel.p2p.backup.ImportMode.OVERWRITE;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -28,8 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Maps and reminders as JSON Lines, out of real nodes and into them. */
 class ExportTests extends BackupsTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Reminder LATER = Reminder.in(Duration.ofDays(1));
 

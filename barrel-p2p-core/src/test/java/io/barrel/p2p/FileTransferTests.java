@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +28,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,7 +59,6 @@ class FileTransferTests extends LocalNodesTest {
 
     private static final int LENGTH = 3_000_000;
     private static final int PIECE = 64 << 10;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final byte[] bytes = new byte[LENGTH];
     private final FileContent content = () -> new ByteArrayInputStream(bytes);
@@ -318,7 +317,7 @@ class FileTransferTests extends LocalNodesTest {
             }
         }
 
-        assertThat(sent).allSatisfy(file -> assertThat(file).succeedsWithin(TIMEOUT));
+        assertThat(sent).allSatisfy(file -> assertThat(file).succeedsWithin(AWAIT_TIMEOUT));
         assertNothingLeft();
     }
 
@@ -338,7 +337,7 @@ class FileTransferTests extends LocalNodesTest {
         send(name, content);
         late.complete(content.open());
 
-        assertThat(stalled).succeedsWithin(TIMEOUT);
+        assertThat(stalled).succeedsWithin(AWAIT_TIMEOUT);
         assertThat(handled).containsExactly(name, "stalled");
         assertNothingLeft();
     }

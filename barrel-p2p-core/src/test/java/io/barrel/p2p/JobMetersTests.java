@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +14,6 @@ import org.junit.jupiter.api.Test;
 /** The job meters that the alerts in deploy/ rely on. */
 class JobMetersTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(40);
-
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
     @Test
@@ -27,10 +26,10 @@ class JobMetersTests extends LocalNodesTest {
             throw new IllegalStateException("as it should");
         });
 
-        await().atMost(AWAIT_TIMEOUT).until(() -> jobs("failing") == 1 && jobs("ok") == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> jobs("failing") == 1 && jobs("ok") == 1);
         assertThat(jobs("unattended")).isZero();
         failing.close();
-        await().atMost(AWAIT_TIMEOUT).until(() -> jobs("unattended") == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> jobs("unattended") == 1);
     }
 
     private double jobs(String state) {

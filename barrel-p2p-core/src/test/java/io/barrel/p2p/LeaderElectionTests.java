@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class LeaderElectionTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final String ROLLUP = "rollup";
 
     private final List<Candidacy> candidacies = new ArrayList<>();

@@ -1,12 +1,12 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.RequestLoad.Result;
 import io.barrel.p2p.roster.MemberStatus;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -19,7 +19,6 @@ record LoadedPair(LocalNode from, LocalNode to) implements AutoCloseable {
     private static final long GROWTH = 256 << 20;
 
     private static final int WARM_UP = 6_400;
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     static LoadedPair start(Path base) throws InterruptedException {
         LocalNode to = new LocalNode(base, "to", UnaryOperator.identity()).start();

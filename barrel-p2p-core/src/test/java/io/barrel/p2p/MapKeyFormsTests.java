@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,8 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Equal keys with different bytes: {@code 7} of one release is {@code 7,} in the next, which has gained a field. */
 class MapKeyFormsTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final AtomicInteger reads = new AtomicInteger();
     private final MapFormat<Integer> before = format(id -> id + "", MapKeyFormsTests::id);

@@ -1,5 +1,7 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 /** For tests of messages between whole nodes over real QUIC on loopback. */
 abstract class MessagesTest extends LocalNodesTest {
 
-    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     final CountDownLatch blocked = new CountDownLatch(1);

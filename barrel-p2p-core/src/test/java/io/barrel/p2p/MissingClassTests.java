@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,7 +9,6 @@ import io.barrel.p2p.wire.NodeId;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class MissingClassTests extends LocalNodesTest {
         LocalNode other = start("other");
         try (Hiding loader = new Hiding(hidden);
                 AutoCloseable lacking = loader.start(base, List.of(other.contact()))) {
-            await().atMost(Duration.ofSeconds(30))
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(((Supplier<?>) lacking).get())
                             .asString()
                             .contains("NoClassDefFoundError", hidden));

@@ -3,13 +3,14 @@ package io.barrel.p2p;
 import static io.barrel.p2p.AcknowledgedWrites.keys;
 import static io.barrel.p2p.StateNode.REMINDERS;
 import static io.barrel.p2p.WriteLoad.MAP;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.barrel.testsupport.LogCapture;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes of the previous release and of today, over QUIC on loopback, judged by what was acknowledged. */
 @Tag("long")
 class MixedClusterTests {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
     private static final List<String> TABLES = List.of(MAP, REMINDERS);
 
@@ -77,7 +76,7 @@ class MixedClusterTests {
                     stop(node);
                 }
                 StateNode successor = startNew(volumes ? node.name() : "new-" + node.name());
-                await().atMost(AWAIT_TIMEOUT).until(successor::isReady);
+                await().atMost(LONG_AWAIT_TIMEOUT).until(successor::isReady);
                 load.add(successor);
                 if (!volumes) {
                     load.drain(node);
@@ -97,7 +96,7 @@ class MixedClusterTests {
         writes.put(leaving, MAP, keys("key", 10_000), "value");
         writes.put(leaving, REMINDERS, keys("key", 3_000), "payload");
         StateNode old = startOld("old");
-        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).until(old::isReady);
+        await().atMost(LONG_AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).until(old::isReady);
 
         stop(leaving);
 
@@ -127,12 +126,12 @@ class MixedClusterTests {
             writes.put(today, MAP, keys(size + " bytes ", 5), "x".repeat(size));
         }
         today.declareJob(id -> {});
-        List<Instant> runs = await().atMost(AWAIT_TIMEOUT).until(today::jobRuns, times -> !times.isEmpty());
+        List<Instant> runs = await().atMost(LONG_AWAIT_TIMEOUT).until(today::jobRuns, times -> !times.isEmpty());
         stop(today);
 
         StateNode old = startOld("node");
         awaitAcknowledged();
-        await().atMost(AWAIT_TIMEOUT).until(() -> old.jobRuns().containsAll(runs));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> old.jobRuns().containsAll(runs));
         for (String table : TABLES) {
             writes.put(old, table, keys("key", 10), "over an archived tombstone");
             writes.put(old, table, keys("more", 10), "value");
@@ -144,7 +143,7 @@ class MixedClusterTests {
 
         StateNode again = startNew("node");
         awaitAcknowledged();
-        await().atMost(AWAIT_TIMEOUT).until(() -> again.jobRuns().containsAll(runs));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> again.jobRuns().containsAll(runs));
         // It still has the entries that only the archived tombstones remove.
         startOld("stale");
         awaitReady();
@@ -169,9 +168,9 @@ class MixedClusterTests {
 
         Stream.concat(keys("old", 20).stream(), keys("new", 20).stream())
                 .map(name -> today.node.reminders().schedule("orders", name, Reminder.in(Duration.ZERO)))
-                .forEach(scheduled -> assertThat(scheduled).succeedsWithin(AWAIT_TIMEOUT));
+                .forEach(scheduled -> assertThat(scheduled).succeedsWithin(LONG_AWAIT_TIMEOUT));
 
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(done).hasSize(40));
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> assertThat(done).hasSize(40));
     }
 
     @Test
@@ -197,7 +196,7 @@ class MixedClusterTests {
     /** Waits for three more ticks, and for a leader. There are never two. */
     private static void awaitWork(List<BooleanSupplier> candidates, List<String> runs) {
         int before = runs.size();
-        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
             long leaders =
                     candidates.stream().filter(BooleanSupplier::getAsBoolean).count();
             assertThat(leaders).isLessThan(2);
@@ -251,11 +250,11 @@ class MixedClusterTests {
     }
 
     private void awaitReady() {
-        await().atMost(AWAIT_TIMEOUT).until(() -> running.stream().allMatch(StateNode::isReady));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> running.stream().allMatch(StateNode::isReady));
     }
 
     private void awaitAcknowledged() {
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
     }
 
     private void assertNoWarnings() {

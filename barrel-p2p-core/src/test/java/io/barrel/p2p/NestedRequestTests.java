@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.messaging.Message;
@@ -8,7 +9,6 @@ import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nested requests: handlers that call other nodes, which call back, over real QUIC on loopback. */
 class NestedRequestTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
     /** Each handles "way", a list of nodes: it asks the first, with the rest, and answers with its own number and what came. */
     private void startAsking(int count) {
@@ -65,7 +63,7 @@ class NestedRequestTests extends LocalNodesTest {
         return nodes.get(from)
                 .p2p
                 .messaging()
-                .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), AWAIT_TIMEOUT)
+                .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), LONG_AWAIT_TIMEOUT)
                 .thenApply(NestedRequestTests::text);
     }
 
@@ -82,9 +80,9 @@ class NestedRequestTests extends LocalNodesTest {
         startAsking(3);
 
         for (String way : List.of("101", "1010101010", "000", "0110011", "120120120", "1212", "201021")) {
-            assertThat(sendNested(0, "way", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "way", way)).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(way);
             assertThat(sendNested(0, "later", way))
-                    .succeedsWithin(AWAIT_TIMEOUT)
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(way);
         }
     }
@@ -98,7 +96,7 @@ class NestedRequestTests extends LocalNodesTest {
                         MessagingConfig.builder().handlerThreads(1).build()));
 
         for (String way : List.of("0", "11", "0110011", "100110")) {
-            assertThat(sendNested(0, "way", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "way", way)).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(way);
         }
     }
 
@@ -113,16 +111,16 @@ class NestedRequestTests extends LocalNodesTest {
         counting.handle("count", message -> {
             boolean first = message.payload().remaining() == 1;
             for (int i = 0; first && i < 1_500; i++) {
-                counting.request(message.from(), "back", ByteBuffer.allocate(1_000), AWAIT_TIMEOUT)
+                counting.request(message.from(), "back", ByteBuffer.allocate(1_000), LONG_AWAIT_TIMEOUT)
                         .toCompletableFuture()
                         .get();
                 requested.incrementAndGet();
             }
             return CompletableFuture.completedFuture(bytes("counted"));
         });
-        caller.handle("back", message -> caller.request(other, "count", message.payload(), AWAIT_TIMEOUT));
+        caller.handle("back", message -> caller.request(other, "count", message.payload(), LONG_AWAIT_TIMEOUT));
 
-        assertThat(caller.request(other, "count", bytes("1"), AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(caller.request(other, "count", bytes("1"), LONG_AWAIT_TIMEOUT)).succeedsWithin(LONG_AWAIT_TIMEOUT);
         assertThat(requested).hasValue(1_500);
     }
 
@@ -138,7 +136,7 @@ class NestedRequestTests extends LocalNodesTest {
         IntStream.range(0, 300).forEach(i -> responses.add(sendNested(i % 3, "way", ways.get(i % ways.size()))));
 
         for (int i = 0; i < responses.size(); i++) {
-            assertThat(responses.get(i)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(ways.get(i % ways.size()));
+            assertThat(responses.get(i)).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(ways.get(i % ways.size()));
         }
     }
 
@@ -147,9 +145,9 @@ class NestedRequestTests extends LocalNodesTest {
         startAsking(2);
 
         assertThat(sendNested(0, "way", "10".repeat(100)))
-                .failsWithin(AWAIT_TIMEOUT)
+                .failsWithin(LONG_AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("their requests form a cycle");
-        assertThat(sendNested(0, "way", "101")).succeedsWithin(AWAIT_TIMEOUT).isEqualTo("101");
+        assertThat(sendNested(0, "way", "101")).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo("101");
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,8 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that has no memory for its own work. */
 class OutOfMemoryTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ByzantineRuntime runtime = new ByzantineRuntime();
 

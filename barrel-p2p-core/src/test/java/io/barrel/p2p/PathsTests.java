@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -22,8 +23,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class PathsTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static <T> T get(CompletionStage<T> stage) {
         assertThat(stage.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);

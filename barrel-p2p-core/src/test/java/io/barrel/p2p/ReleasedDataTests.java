@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,8 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Data directories that three nodes of each release wrote, and their backups and exports. */
 @Tag("long")
 class ReleasedDataTests {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final NodeId N1 = NodeId.of("n1@released");
     private static final NodeId N2 = NodeId.of("n2@released");

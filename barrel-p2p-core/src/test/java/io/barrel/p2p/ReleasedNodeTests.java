@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,9 +42,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ReleasedNodeTests extends LocalNodesTest {
 
-    /** Released nodes are processes of their own, which start slowly on a busy machine. */
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
-
     private static final NodeId OLD = NodeId.of("old@test");
 
     /** Takes a hundred packets and more. */
@@ -61,7 +59,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             assertThat(a.p2p.streams().open(OLD, "news"))
-                    .failsWithin(AWAIT_TIMEOUT)
+                    .failsWithin(LONG_AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOfSatisfying(
@@ -75,7 +73,7 @@ class ReleasedNodeTests extends LocalNodesTest {
             a.close();
             nodes.remove(a);
             awaitStatus(a.name, MemberStatus.LEFT);
-            await().atMost(AWAIT_TIMEOUT).until(() -> again.request("members").contains(a.name + "=left"));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> again.request("members").contains(a.name + "=left"));
             startCommunicating("a", again.request("contact"));
             awaitCommunication(again);
             again.leave();
@@ -96,8 +94,8 @@ class ReleasedNodeTests extends LocalNodesTest {
             List<CompletionStage<Void>> sent = said.stream()
                     .map(text -> a.p2p.messaging().send(OLD, "log", bytes(text)))
                     .toList();
-            sent.forEach(message -> assertThat(message).succeedsWithin(AWAIT_TIMEOUT));
-            await().atMost(AWAIT_TIMEOUT).until(() -> old.request("logged").equals(String.join(",", said)));
+            sent.forEach(message -> assertThat(message).succeedsWithin(LONG_AWAIT_TIMEOUT));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> old.request("logged").equals(String.join(",", said)));
         }
     }
 
@@ -154,11 +152,11 @@ class ReleasedNodeTests extends LocalNodesTest {
         String key = today.p2p.keyRotation().rotateIdentity().fingerprint();
         today.p2p.keyRotation().rotateCertificate();
         today.p2p.trustStore().pin(thief, stolen, Pin.Source.OPERATOR);
-        assertThat(today.p2p.revocations().revoke(thief, "gestohlen in Köln")).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(today.p2p.revocations().revoke(thief, "gestohlen in Köln")).succeedsWithin(LONG_AWAIT_TIMEOUT);
         today.p2p.trustStore().pin(guest, stolen, Pin.Source.OPERATOR);
         today.p2p.services().register("stamped", Map.of(), MessageHandler.replying(message -> message.payload()));
         long incarnation = today.p2p.node().orElseThrow().incarnation();
-        await().atMost(AWAIT_TIMEOUT).until(() -> latestTimestamp(data) > incarnation);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> latestTimestamp(data) > incarnation);
         String pins = ReleasedNodeMain.pins(today.p2p);
         assertThat(pins).contains(a.name + "=", thief + "=", guest + "=");
         stop(today);
@@ -198,8 +196,8 @@ class ReleasedNodeTests extends LocalNodesTest {
             awaitCommunication(old);
 
             // A busy machine may need several attempts.
-            await().atMost(AWAIT_TIMEOUT).until(() -> moves(a));
-            await().atMost(AWAIT_TIMEOUT).until(() -> moves(b));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> moves(a));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> moves(b));
             awaitCommunication(old);
         }
     }
@@ -256,7 +254,7 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .messaging()
                 .handle(
                         "through",
-                        message -> node.p2p.messaging().request(OLD, "echo", message.payload(), AWAIT_TIMEOUT));
+                        message -> node.p2p.messaging().request(OLD, "echo", message.payload(), LONG_AWAIT_TIMEOUT));
         node.p2p.messaging().handle("told", message -> {
             throw new ErrorPayloadException(new IllegalStateException("sold out"), message.payload());
         });
@@ -271,7 +269,7 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .map(name -> name + "=alive")
                 .sorted()
                 .collect(Collectors.joining(","));
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(old.request("members")).isEqualTo(alive);
             assertThat(old.request("peers")).isEqualTo(Integer.toString(others));
             assertThat(old.request("services").split(",")).hasSize(others + 1);
@@ -284,28 +282,28 @@ class ReleasedNodeTests extends LocalNodesTest {
         });
         String update = "news " + ++messages;
         old.request("publish:" + update);
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> nodes.stream().allMatch(node -> received.contains(node.name + update)));
         for (LocalNode node : nodes) {
             String text = "text " + ++messages;
             node.p2p.gossip().publish("news", bytes(text), Map.of("traceparent", "00-1-2-01"));
-            await().atMost(AWAIT_TIMEOUT)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .until(() -> old.request("heard:" + text).equals("true"));
             String large = text + LARGE;
             assertThat(old.request("request:" + node.name + ":" + large).equals(large))
                     .isTrue();
-            assertThat(node.p2p.messaging().request(OLD, "echo", bytes(large), AWAIT_TIMEOUT))
-                    .succeedsWithin(AWAIT_TIMEOUT)
+            assertThat(node.p2p.messaging().request(OLD, "echo", bytes(large), LONG_AWAIT_TIMEOUT))
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(bytes(large));
             assertThat(node.p2p.messaging().send(OLD, "echo", bytes(text), Map.of("traceparent", "00-1-2-01")))
-                    .succeedsWithin(AWAIT_TIMEOUT);
-            assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), AWAIT_TIMEOUT))
-                    .succeedsWithin(AWAIT_TIMEOUT)
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT);
+            assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), LONG_AWAIT_TIMEOUT))
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
             assertThat(old.request("failure:" + node.name + ":told")).contains("IllegalStateException: sold out");
             assertThat(old.request("call:service of " + node.name + ":" + text)).isEqualTo(text);
-            assertThat(node.p2p.services().call("service of " + OLD, bytes(text), AWAIT_TIMEOUT))
-                    .succeedsWithin(AWAIT_TIMEOUT)
+            assertThat(node.p2p.services().call("service of " + OLD, bytes(text), LONG_AWAIT_TIMEOUT))
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
         }
     }
@@ -318,7 +316,7 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     private void awaitStatus(NodeId member, MemberStatus status) {
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(
                                         node.p2p.roster().member(member).map(Member::status))

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -29,8 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** Maps of nodes on loopback. */
 class ReplicatedMapTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Map<String, String> received = new ConcurrentHashMap<>();
 

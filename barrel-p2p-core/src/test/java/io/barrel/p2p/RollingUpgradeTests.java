@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +18,6 @@ import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RollingUpgradeTests {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int NODES = 3;
     private static final int LATER = Session.PROTOCOL_VERSION + 1;
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class SchedulesTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(40);
     private static final Recurrence EACH_SECOND = Recurrence.every(Duration.ofSeconds(1));
     private static final String SUMS = "sums";
 
@@ -43,7 +43,7 @@ class SchedulesTests extends LocalNodesTest {
     void jobRunsOnOneNodeAndAllKnowIt() {
         start(3, UnaryOperator.identity());
         nodes.forEach(node -> node.p2p.schedules().schedule(SUMS, EACH_SECOND, ran::add));
-        await().atMost(AWAIT_TIMEOUT).until(() -> ran.size() >= 3);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> ran.size() >= 3);
         assertThat(ran).extracting(Occurrence::id).doesNotHaveDuplicates();
         assertThat(ran).allSatisfy(occurrence -> {
             assertThat(occurrence.job()).isEqualTo(SUMS);
@@ -51,7 +51,7 @@ class SchedulesTests extends LocalNodesTest {
             assertThat(occurrence.scheduledFor())
                     .isEqualTo(occurrence.scheduledFor().truncatedTo(ChronoUnit.SECONDS));
         });
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes).allSatisfy(node -> {
                     assertThat(node.p2p.schedules().jobs()).hasSize(1);
                     assertThat(status(node).lastRun()).isPresent();
@@ -70,7 +70,7 @@ class SchedulesTests extends LocalNodesTest {
             ran.add(occurrence);
             throw new IllegalArgumentException("no sum");
         });
-        await().atMost(AWAIT_TIMEOUT).until(() -> !events.isEmpty());
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !events.isEmpty());
         assertThat(ran.get(1).id()).isEqualTo(ran.get(0).id());
         assertThat(ran.get(1).attempt()).isEqualTo(2);
         assertThat(events.get(0)).satisfies(failed -> {
@@ -94,7 +94,7 @@ class SchedulesTests extends LocalNodesTest {
             end.await();
             ended.add(node.name);
         }));
-        await().atMost(AWAIT_TIMEOUT).until(() -> began.size() == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> began.size() == 1);
         LocalNode first = nodes.stream()
                 .filter(node -> node.name.equals(began.get(0)))
                 .findFirst()
@@ -102,10 +102,10 @@ class SchedulesTests extends LocalNodesTest {
         CompletableFuture<Void> retired = first.p2p.retire().toCompletableFuture();
         assertThat(retired).isNotDone();
         end.countDown();
-        await().atMost(AWAIT_TIMEOUT).until(retired::isDone);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(retired::isDone);
         assertThat(ended).startsWith(first.name);
         first.p2p.stop();
-        await().atMost(AWAIT_TIMEOUT).until(() -> ended.stream().anyMatch(name -> !name.equals(first.name)));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> ended.stream().anyMatch(name -> !name.equals(first.name)));
     }
 
     @Test
@@ -122,8 +122,8 @@ class SchedulesTests extends LocalNodesTest {
                 never.await();
             }
         }));
-        await().atMost(AWAIT_TIMEOUT).until(() -> ran.size() == 1);
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> ran.size() == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> nodes.get(0).p2p.schedules().jobs().stream()
                         .anyMatch(job -> job.runningOn().isPresent()));
         String first = status(nodes.get(0)).runningOn().orElseThrow().value();
@@ -132,7 +132,7 @@ class SchedulesTests extends LocalNodesTest {
                 .findFirst()
                 .orElseThrow();
         CompletableFuture<Void> retired = busy.p2p.retire().toCompletableFuture();
-        await().atMost(AWAIT_TIMEOUT).until(() -> retired.isDone() && ran.size() >= 2);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> retired.isDone() && ran.size() >= 2);
         assertThat(ran.get(1).id()).isEqualTo(ran.get(0).id());
     }
 
@@ -144,18 +144,18 @@ class SchedulesTests extends LocalNodesTest {
         assertThat(kept).doesNotExist();
         JobOptions all = JobOptions.builder().missed(Missed.ALL).build();
         node.p2p.schedules().schedule(SUMS, EACH_SECOND, all, ran::add);
-        await().atMost(AWAIT_TIMEOUT).until(() -> ran.size() >= 2);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> ran.size() >= 2);
         node.p2p.stop();
         assertThat(kept).isNotEmptyDirectory();
         int before = ran.size();
-        await().atMost(AWAIT_TIMEOUT).pollDelay(Duration.ofSeconds(3)).until(() -> true);
+        await().atMost(LONG_AWAIT_TIMEOUT).pollDelay(Duration.ofSeconds(3)).until(() -> true);
         node.start();
-        await().atMost(AWAIT_TIMEOUT).until(() -> ran.size() >= before + 4);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> ran.size() >= before + 4);
         for (int i = 1; i < ran.size(); i++) {
             assertThat(ran.get(i).scheduledFor())
                     .isEqualTo(ran.get(i - 1).scheduledFor().plusSeconds(1));
         }
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(node.p2p.store().entries()).isEqualTo(1));
         assertThat(node.p2p.store().problem()).isEmpty();
     }
@@ -169,7 +169,7 @@ class SchedulesTests extends LocalNodesTest {
                 .withMessageContaining(SUMS);
         job.close();
         node.p2p.schedules().schedule(SUMS, EACH_SECOND, ran::add);
-        await().atMost(AWAIT_TIMEOUT).until(() -> !ran.isEmpty());
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !ran.isEmpty());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> node.p2p.schedules().schedule("", EACH_SECOND, ran::add))
                 .withMessageContaining("160");

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class SlowListenerTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int PARTITIONS = 32;
     private static final ShardOptions OPTIONS = ShardOptions.builder()
             .partitions(PARTITIONS)

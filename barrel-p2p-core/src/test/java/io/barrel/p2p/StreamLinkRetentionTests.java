@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Links that are closed when nothing uses them. */
 class StreamLinkRetentionTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void openStreamKeepsTheLinkOfAPeerThatIsNotActive() {

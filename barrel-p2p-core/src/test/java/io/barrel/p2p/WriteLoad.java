@@ -1,8 +1,8 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,8 +20,6 @@ final class WriteLoad implements AutoCloseable {
 
     /** Few enough for most of them to be written, removed and written again. */
     static final List<String> KEYS = AcknowledgedWrites.keys("key", 300);
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(1);
 
     /** Between two changes of a key, so that the later one has the later timestamp on whichever node. */
     private static final long PAUSE_MILLIS = 5;
@@ -51,7 +49,7 @@ final class WriteLoad implements AutoCloseable {
     /** Waits until each node has had some more requests. Throws what a request has thrown. */
     void awaitRequests() throws InterruptedException, ExecutionException {
         int enough = rounds.get() + 12 * serving.size();
-        await().atMost(AWAIT_TIMEOUT).until(() -> running.isDone() || rounds.get() >= enough);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> running.isDone() || rounds.get() >= enough);
         if (running.isDone()) {
             running.get();
         }
@@ -75,6 +73,6 @@ final class WriteLoad implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdown();
-        await().atMost(AWAIT_TIMEOUT).until(thread::isTerminated);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(thread::isTerminated);
     }
 }

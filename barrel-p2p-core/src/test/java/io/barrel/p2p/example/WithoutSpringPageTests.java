@@ -1,5 +1,6 @@
 package io.barrel.p2p.example;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the program of docs/how-to/without-spring.md twice, as the page says. */
 @Tag("long")
 class WithoutSpringPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -51,7 +49,7 @@ class WithoutSpringPageTests {
     }
 
     private static void awaitOutput(ChildProcess process, String text) {
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(process.output()).contains(text));
     }
 }

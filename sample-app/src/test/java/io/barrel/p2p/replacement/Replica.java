@@ -1,5 +1,6 @@
 package io.barrel.p2p.replacement;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,8 +22,6 @@ import java.util.stream.Collectors;
 
 /** A process of {@link ReplicaApplication} that starts with an empty data directory. */
 final class Replica extends NodeProcess {
-
-    static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private static final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -83,7 +82,7 @@ final class Replica extends NodeProcess {
     /** Waits for Spring Boot's default readiness probe. */
     void awaitReady() {
         port = port();
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> send(request("/actuator/health/readiness")).statusCode() == 200);
     }
@@ -136,7 +135,7 @@ final class Replica extends NodeProcess {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(PATIENCE);
+                .timeout(PROCESS_TIMEOUT);
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {

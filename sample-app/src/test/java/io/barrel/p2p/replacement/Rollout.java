@@ -1,5 +1,6 @@
 package io.barrel.p2p.replacement;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -105,7 +106,7 @@ final class Rollout implements AutoCloseable {
         exitMillis.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ready));
         for (Replica replica : serving) {
             old.forEach(gone ->
-                    await().atMost(Replica.PATIENCE).pollDelay(Duration.ZERO).until(() -> replica.sawLeaveOf(gone)));
+                    await().atMost(PROCESS_TIMEOUT).pollDelay(Duration.ZERO).until(() -> replica.sawLeaveOf(gone)));
         }
         for (Replica replica : started) {
             // The clients have changed entries meanwhile, but cannot have removed more than half.

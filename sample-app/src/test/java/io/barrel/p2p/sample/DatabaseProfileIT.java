@@ -1,12 +1,12 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,6 @@ import org.springframework.util.FileSystemUtils;
 /** The sample with the profile {@code database}: its nodes have nothing in common but an H2 file. */
 @Tag("pre-release")
 class DatabaseProfileIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory;
@@ -40,7 +38,7 @@ class DatabaseProfileIT {
 
             for (NodeProcess node : first) {
                 node.terminate();
-                node.awaitExit(PATIENCE);
+                node.awaitExit(LONG_AWAIT_TIMEOUT);
             }
             assertThat(FileSystemUtils.deleteRecursively(data.resolve("node-0")))
                     .isTrue();
@@ -48,7 +46,7 @@ class DatabaseProfileIT {
                     .isTrue();
 
             List<NodeProcess> second = startTwo(nodes);
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(second).allSatisfy(node -> {
                         Board board = node.board();
                         assertThat(board.sale()).isTrue();

@@ -1,12 +1,12 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -17,8 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What is posted on one node is on the boards of all, and all know who belongs to the cluster. */
 class MessagesIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private static Path directory;
@@ -52,7 +50,7 @@ class MessagesIT {
             assertThat(stream.anyMatch("event:changed"::equals)).isTrue();
         }
         for (NodeProcess node : three) {
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(node.board().messages())
                             .filteredOn(message -> message.text().equals(text))
                             .extracting(Message::from)
@@ -82,7 +80,7 @@ class MessagesIT {
 
         for (NodeProcess node : three) {
             awaitStatus(node, name, "dead");
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
                 Board board = node.board();
                 assertThat(board.members().suspicions()).anySatisfy(suspicion -> {
                     assertThat(suspicion.node()).isEqualTo(name);
@@ -104,7 +102,7 @@ class MessagesIT {
     }
 
     private static void awaitStatus(NodeProcess at, String node, String status) {
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(at.board().members().members())
                         .filteredOn(member -> member.node().equals(node))
                         .extracting(Members.Member::status)

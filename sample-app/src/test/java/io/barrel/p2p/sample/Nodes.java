@@ -1,10 +1,10 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +23,6 @@ final class Nodes implements AutoCloseable {
 
     /** An argument for nodes that soon miss one that was killed, but not each other when the machine lets them stand still for a moment. */
     static final String STEADY = "--barrel.p2p.link.idle-timeout=5s";
-
-    private static final Duration MEET = Duration.ofMinutes(2);
 
     private final List<String> program;
     private final Path directory;
@@ -69,7 +67,7 @@ final class Nodes implements AutoCloseable {
 
     /** As {@link #awaitMesh}, by HTTP port. */
     static void awaitMeshOf(List<Integer> ports) {
-        await().atMost(MEET).untilAsserted(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
             List<Board> boards = ports.stream().map(NodeProcess::board).toList();
             Set<String> all = boards.stream().map(Nodes::name).collect(Collectors.toSet());
             assertThat(all).hasSameSizeAs(ports);

@@ -1,6 +1,7 @@
 package io.barrel.p2p.sample;
 
 import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,8 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What an operator sees of a running node, and may do to it. */
 class OperationsIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private static Path directory;
@@ -78,7 +76,7 @@ class OperationsIT {
         assertThat(board.at("/connections/0/peer").asString()).isEqualTo(peer);
         assertThat(board.at("/connections/0/assurance").asString()).isEqualTo("identity");
         // Events are told after the views have changed.
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(readOnly.json("/api/board")
                                 .at("/events")
                                 .valueStream()
@@ -102,7 +100,7 @@ class OperationsIT {
     @Test
     void healthOfAJoinedNodeIsUp() {
         // Out of service while it learns what the cluster offers.
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(readOnly.json("/actuator/health")
                                 .at("/components/p2p/status")
                                 .asString())

@@ -1,10 +1,10 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,8 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Every node asks every node for a price, and no dead one for long. */
 class PricesIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -31,18 +29,18 @@ class PricesIT {
             Set<String> all = new TreeSet<>();
             three.forEach(node -> all.add(node.node().id()));
             for (NodeProcess node : three) {
-                await().atMost(PATIENCE).until(() -> answering(node).equals(all));
+                await().atMost(LONG_AWAIT_TIMEOUT).until(() -> answering(node).equals(all));
             }
             NodeProcess victim = three.get(2);
             String name = victim.node().id();
             victim.kill();
             all.remove(name);
             for (NodeProcess node : three.subList(0, 2)) {
-                await().atMost(PATIENCE)
+                await().atMost(LONG_AWAIT_TIMEOUT)
                         .until(() -> node.board().members().members().stream()
                                 .anyMatch(member -> member.node().equals(name)
                                         && member.status().equals("dead")));
-                await().atMost(PATIENCE)
+                await().atMost(LONG_AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(answering(node)).isEqualTo(all));
             }
         }

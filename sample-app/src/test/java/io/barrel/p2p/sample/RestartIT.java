@@ -1,18 +1,16 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What outlives all nodes. */
 class RestartIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory;
@@ -30,12 +28,12 @@ class RestartIT {
 
             List<NodeProcess> three = startThree(nodes);
 
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(three)
                             .allMatch(node -> node.board().sale())
                             .anyMatch(node -> texts(node).contains("Reminder: before")));
             remind(three.get(0), "after", "PT0S");
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(three).allMatch(node -> texts(node).contains("Reminder: after")));
             assertThat(three.stream()

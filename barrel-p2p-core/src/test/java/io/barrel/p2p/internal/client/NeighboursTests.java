@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 /** What a member reports of its neighbours, and how malformed replies are handled. */
 class NeighboursTests extends LocalNodesTest {
 
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final NodeId NODE = NodeId.of("orders@b");
 

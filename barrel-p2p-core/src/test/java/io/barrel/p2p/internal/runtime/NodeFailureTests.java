@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,8 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node in whose own work an unexpected error occurs. */
 class NodeFailureTests extends LocalNodesTest {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ByzantineRuntime runtime = new ByzantineRuntime();
     private final FailingClock clock = new FailingClock();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -30,7 +30,6 @@ class SecretsTests {
     private static final String COOKIE = "a-cookie-that-nobody-may-see";
     private static final String PREVIOUS_COOKIE = "a-cookie-that-nobody-might-see";
     private static final String PREVIOUS = "barrel.p2p.previous-cookies=" + PREVIOUS_COOKIE + ",1" + PREVIOUS_COOKIE;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The level outlives the applications that set it. */
     @AfterEach
@@ -45,8 +44,8 @@ class SecretsTests {
                 NodeApplication other = start(directory.resolve("other"), COOKIE, to(one));
                 NodeApplication stranger =
                         start(directory.resolve("stranger"), "another-cookie-of-a-stranger", to(one))) {
-            await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> stranger.events().stream().anyMatch(AuthenticationFailed.class::isInstance));
             for (String operation : List.of("identity", "certificate", "rollback-identity", "rollback-certificate")) {
                 shown.add(one.send("POST", "/p2p/rotate/" + operation, null).body());

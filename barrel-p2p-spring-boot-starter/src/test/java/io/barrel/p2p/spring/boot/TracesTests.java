@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +16,6 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,8 +42,6 @@ import org.springframework.context.annotation.Import;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TracesTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @SuppressWarnings("NullAway.Init")
     private NodeApplication there;
 
@@ -54,7 +52,7 @@ class TracesTests {
     void start(@TempDir Path directory) {
         there = start(directory.resolve("there"), List.of(Traced.class, Taking.class));
         here = start(directory.resolve("here"), List.of(Traced.class), "barrel.p2p.contact-nodes=" + there.contact());
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> here.context
                         .getBean(ServiceRegistry.class)
                         .whereis("shop")
@@ -132,9 +130,9 @@ class TracesTests {
             return current;
         });
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(taken()).containsExactly(trace));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(taken()).containsExactly(trace));
         if (!name.equals("call without a result")) {
-            assertThat(followed).succeedsWithin(PATIENCE).isEqualTo(trace);
+            assertThat(followed).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(trace);
         }
         assertThat(Traces.current()).isNull();
     }
@@ -144,12 +142,12 @@ class TracesTests {
         CompletableFuture<String> followed = new CompletableFuture<>();
         String trace = traced(current -> {
             template()
-                    .requestAll("shelf", "tea", String.class, PATIENCE)
+                    .requestAll("shelf", "tea", String.class, AWAIT_TIMEOUT)
                     .thenRun(() -> followed.complete(String.valueOf(Traces.current())));
             return current;
         });
 
-        assertThat(followed).succeedsWithin(PATIENCE).isEqualTo(trace);
+        assertThat(followed).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(trace);
     }
 
     @Test
@@ -160,7 +158,7 @@ class TracesTests {
                 .toCompletableFuture();
         there.context.getBean(Taking.class).held.complete("tea");
 
-        assertThat(followed).succeedsWithin(PATIENCE);
+        assertThat(followed).succeedsWithin(AWAIT_TIMEOUT);
         assertThat(taken()).containsExactly(followed.join());
     }
 
@@ -185,11 +183,11 @@ class TracesTests {
                 call.apply(this).whenComplete((reply, failure) -> failed.complete(failure != null));
                 return current;
             });
-            await().atMost(PATIENCE).until(() -> held.getNumberOfDependents() > 0);
+            await().atMost(AWAIT_TIMEOUT).until(() -> held.getNumberOfDependents() > 0);
             MDC.put("mine", "kept");
             held.completeExceptionally(new IllegalStateException("as it should"));
 
-            assertThat(failed).succeedsWithin(PATIENCE).isEqualTo(true);
+            assertThat(failed).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(true);
             assertThat(log.events()).singleElement().satisfies(line -> {
                 assertThat(line.getFormattedMessage()).contains("failed for a message");
                 assertThat(line.getMDCPropertyMap()).isEqualTo(Map.of(Traces.KEY, trace));

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,6 @@ import tools.jackson.databind.JsonNode;
 /** Two applications with real nodes and real web servers: what each sees of the other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TwoNodesTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private @Nullable NodeApplication firstApplication;
     private @Nullable NodeApplication secondApplication;
@@ -62,14 +60,14 @@ class TwoNodesTests {
 
     @BeforeEach
     void awaitEachOther() {
-        await().atMost(PATIENCE).until(() -> first().sees(second()) && second().sees(first()));
+        await().atMost(AWAIT_TIMEOUT).until(() -> first().sees(second()) && second().sees(first()));
     }
 
     @Test
     void peerUpReachesTheListenersOfBoth() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(first().events()).contains(new PeerUp(second().name())));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(second().events()).contains(new PeerUp(first().name())));
     }
 
@@ -85,7 +83,7 @@ class TwoNodesTests {
         assertThat(Instant.parse(active.path("since").asString())).isBeforeOrEqualTo(Instant.now());
 
         for (NodeApplication member : List.of(one, other)) {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 JsonNode found = entry(one, "members", "members", member);
                 assertThat(found.path("status").asString()).isEqualTo("alive");
                 assertThat(found.path("address").asString()).isEqualTo(member.contact());
@@ -97,9 +95,9 @@ class TwoNodesTests {
 
     @Test
     void memberUpReachesTheListenersOfBoth() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(membersUp(first())).contains(second().name()));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(membersUp(second())).contains(first().name()));
     }
 
@@ -115,10 +113,10 @@ class TwoNodesTests {
         byte[] headline = "{\"headline\":\"tea is cheap\"}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(second().context.getBean(Gossip.class).publish("news", headline))
-                .succeedsWithin(PATIENCE);
+                .succeedsWithin(AWAIT_TIMEOUT);
 
         for (NodeApplication application : List.of(first(), second())) {
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(application.context.getBean(News.class).got)
                             .contains(Map.entry(second().name(), new News.Item("tea is cheap"))));
             JsonNode gossip = application.json("/p2p/gossip");
@@ -155,7 +153,7 @@ class TwoNodesTests {
     @Test
     void connectionsReportWhoDialledAndHowThePeerProvedItself() {
         // The figures are those of the last question.
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             JsonNode incoming = entry(first(), "connections", "connections", second());
             JsonNode outgoing = entry(second(), "connections", "connections", first());
 
@@ -198,7 +196,7 @@ class TwoNodesTests {
         JsonNode summary = second().json("/p2p");
         assertThat(summary.path("node").path("id").asString()).isEqualTo("orders@second");
         assertThat(summary.path("node").path("state").asString()).isEqualTo("joined");
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             // Out of service while it learns what the cluster offers.
             assertThat(second().json("/health/p2p").path("status").asString()).isEqualTo("UP");
             assertThat(second().json("/p2p").path("members").path("alive").asInt())
@@ -212,12 +210,12 @@ class TwoNodesTests {
     void peersLearnOfAStopBeforeTheWebServerStopsAccepting(@TempDir Path directory) {
         NodeApplication third = joining(directory, "third", List.of(Witness.class));
         NodeId name = third.name();
-        await().atMost(PATIENCE).until(() -> first().sees(third));
+        await().atMost(AWAIT_TIMEOUT).until(() -> first().sees(third));
         Witness witness = third.context.getBean(Witness.class);
         HttpRequest request = HttpRequest.newBuilder(third.uri("/actuator/p2p")).build();
         PeerDown graceful = new PeerDown(name, DownReason.GRACEFUL);
         witness.atStop = () -> {
-            await().atMost(PATIENCE).until(() -> first().events().contains(graceful));
+            await().atMost(AWAIT_TIMEOUT).until(() -> first().events().contains(graceful));
             witness.answer = third.json("/p2p");
         };
 
@@ -239,7 +237,7 @@ class TwoNodesTests {
     void contextThatIsStoppedAndStartedAgainIsTheSameNodeAndJoinsAgain() {
         String fingerprint = second().info().fingerprint();
         long incarnation = second().info().incarnation();
-        await().atMost(PATIENCE).until(() -> ups() > 0);
+        await().atMost(AWAIT_TIMEOUT).until(() -> ups() > 0);
         long ups = ups();
 
         second().context.stop();
@@ -248,8 +246,8 @@ class TwoNodesTests {
 
         assertThat(second().info().fingerprint()).isEqualTo(fingerprint);
         assertThat(second().info().incarnation()).isGreaterThan(incarnation);
-        await().atMost(PATIENCE).until(() -> first().sees(second()) && second().sees(first()));
-        await().atMost(PATIENCE).until(() -> ups() > ups);
+        await().atMost(AWAIT_TIMEOUT).until(() -> first().sees(second()) && second().sees(first()));
+        await().atMost(AWAIT_TIMEOUT).until(() -> ups() > ups);
         assertThat(second().json("/p2p").path("node").path("state").asString()).isEqualTo("joined");
     }
 

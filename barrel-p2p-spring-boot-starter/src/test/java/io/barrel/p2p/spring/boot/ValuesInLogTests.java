@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -45,7 +46,6 @@ import tools.jackson.databind.DatabindException;
 class ValuesInLogTests {
 
     private static final Logger log = LoggerFactory.getLogger(ValuesInLogTests.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String SECRET = "s3cret";
 
     /** Each has its own value, so that each can be seen to reach the log when values are shown. */
@@ -171,7 +171,7 @@ class ValuesInLogTests {
             sendMessages(node);
             callServices(node);
             writeEntries(node);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(output)
                             .contains("Read a payload without", "(attempt 1) failed", "The new value of shop.limit"));
         }
@@ -206,8 +206,8 @@ class ValuesInLogTests {
     private static void callServices(NodeApplication node) {
         ServiceRegistry services = node.context.getBean(ServiceRegistry.class);
         OtherStock stock = node.context.getBean(P2pClients.class).client(OtherStock.class, "stock");
-        await().atMost(PATIENCE).until(() -> !services.lookup("stock").isEmpty());
-        logFailure(() -> join(services.call("stock", UTF_8.encode(SECRET + "envelope"), PATIENCE)));
+        await().atMost(AWAIT_TIMEOUT).until(() -> !services.lookup("stock").isEmpty());
+        logFailure(() -> join(services.call("stock", UTF_8.encode(SECRET + "envelope"), AWAIT_TIMEOUT)));
         logFailure(() -> stock.count(SECRET + "argument"));
         assertThat(logFailure(() -> stock.echo(SECRET + "result"))).isInstanceOf(JacksonException.class);
     }

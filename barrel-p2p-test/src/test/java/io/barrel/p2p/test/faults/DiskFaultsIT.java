@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiskFaultsIT {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The time before, during and after the fault. The profile pre-release sets ten seconds. */
     private static final Duration LASTING = Duration.ofSeconds(Long.getLong("faults.seconds", 1));
@@ -86,7 +86,7 @@ class DiskFaultsIT {
             killAndStart(cluster, fault.passes());
             StoredKeys stored = new StoredKeys();
             stored.add(nodes);
-            await().atMost(TIMEOUT)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.awake())
                             .allSatisfy(
                                     node -> assertThat(stored.missingAt(node)).isZero()));
@@ -96,7 +96,7 @@ class DiskFaultsIT {
     }
 
     private static void awaitEvent(NodeProcess node, String type, long sinceMillis) {
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> node.events().stream()
                         .anyMatch(event -> event.type().equals(type) && event.epochMillis() >= sinceMillis));
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -34,7 +34,6 @@ class DnsDiscoveryIT {
 
     private static final int SERVER = 6;
     private static final int MOVED = 3;
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Nobody has it: the router answers that it cannot be reached. */
     private static final String NOWHERE = "10.77.1.99";
@@ -86,7 +85,7 @@ class DnsDiscoveryIT {
     @Test
     void nodesThatStartBeforeTheirNameExistsMeetOnceItDoes() throws IOException {
         cluster.startAll();
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> network.hosts().subList(0, NODES).stream().allMatch(dns::wasQueriedBy));
         assertThat(cluster.running())
                 .allSatisfy(node -> assertThat(node.neighbours().active()).isEmpty());

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.testsupport.ChildProcess;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -24,7 +24,6 @@ final class DnsServer implements AutoCloseable {
     private static final String DOMAIN = "default.svc.cluster.local";
     private static final String RESOLVER = "nameserver %s%nsearch " + DOMAIN + " svc.cluster.local cluster.local%n"
             + "options ndots:5 timeout:1 attempts:3%n";
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final NamespaceNetwork.Host host;
     private final Path records;
@@ -56,7 +55,7 @@ final class DnsServer implements AutoCloseable {
 
     /** Ends the server: its port answers nobody. */
     void stop() {
-        process.stop(TIMEOUT);
+        process.stop(AWAIT_TIMEOUT);
     }
 
     /** Starts it again with what was published last. */
@@ -89,7 +88,7 @@ final class DnsServer implements AutoCloseable {
                         "--log-queries",
                         "--log-facility=" + log);
         ChildProcess launched = command.start(log.resolveSibling("dnsmasq.out"));
-        await().atMost(TIMEOUT).until(() -> isUp(launched));
+        await().atMost(AWAIT_TIMEOUT).until(() -> isUp(launched));
         return launched;
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,8 +10,6 @@ import java.util.function.LongPredicate;
 
 /** The election of a cluster of processes in which all nodes take part. Used by one thread. */
 final class Leaders {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final ProcessCluster cluster;
 
@@ -28,7 +27,7 @@ final class Leaders {
     /** The first grant since a moment whose term will do. */
     Grant awaitGrant(long since, LongPredicate term) {
         return await().pollInterval(Duration.ofMillis(50))
-                .atMost(TIMEOUT)
+                .atMost(LONG_AWAIT_TIMEOUT)
                 .until(
                         () -> cluster.running().stream()
                                 .flatMap(node -> node.events().stream())
@@ -47,7 +46,7 @@ final class Leaders {
 
     /** After a stop: the process noticed it, and did not take itself for the leader when it went on. */
     void assertKnewItsPause(int number) {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
             List<String> counts =
                     List.of(cluster.node(number).request("wakes", "wakes ").split(" ", -1));
             assertThat(Integer.parseInt(counts.get(0))).as("pauses").isPositive();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OrdinaryHosts {
 
     private static final int NODES = 3;
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern LINE = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} (INFO|WARN|ERROR) .*");
     private static final Path TABLE = Convergence.DIRECTORY.resolve("hosts.md");
     private static final List<String> rows = new ArrayList<>();
@@ -90,7 +90,7 @@ class OrdinaryHosts {
                         host -> ProcessCluster.name(host.number()), host -> situation.address(host.number()))));
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         nodes.get(1).publish(LARGE);
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.deliveries(LARGE)).containsExactly(1, 1)));
         if (situation == HostSetup.NEW_ADDRESS) {
@@ -102,21 +102,21 @@ class OrdinaryHosts {
 
     private void stream(int from, int to) {
         nodes.get(from).request("stream " + nodes.get(to).name(), "streaming");
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> !nodes.get(to).request("read", "read ").equals("0"));
     }
 
     /** Ends the stream: nothing of it was lost. */
     private void assertAllRead(int from, int to) {
         String written = nodes.get(from).request("end", "written ");
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(nodes.get(to).request("read", "read ")).isEqualTo(written));
     }
 
     /** Waits until all are neighbours, and know each other at those addresses at least. */
     private void awaitTogether(Map<NodeId, String> addresses) {
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(nodes).allSatisfy(node -> {
                     assertThat(node.neighbours().active()).hasSize(NODES - 1);

@@ -1,11 +1,11 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,6 @@ class RestartOfAllIT {
     private static final int KILLS = Integer.getInteger("faults.restarts", 1);
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WRITERS = 8;
 
     /** How many values are stored between two kills at least. */
@@ -49,7 +48,7 @@ class RestartOfAllIT {
                 startAll(cluster);
             }
             awaitRuns(3);
-            await().atMost(TIMEOUT)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(new TreeSet<>(ran())).containsExactlyElementsOf(eachSecond()));
             assertThat(ran().size() - new TreeSet<>(ran()).size())
                     .as("runs that were repeated")
@@ -70,7 +69,7 @@ class RestartOfAllIT {
                         .forEach(node ->
                                 node.request("write " + node.name().name() + incarnation + " " + WRITERS, "writing"));
                 int before = stored.count();
-                await().atMost(TIMEOUT).until(() -> {
+                await().atMost(LONG_AWAIT_TIMEOUT).until(() -> {
                     stored.add(cluster.running());
                     return stored.count() >= before + MORE;
                 });
@@ -79,7 +78,7 @@ class RestartOfAllIT {
                 stored.add(killed);
                 cluster.startAll();
                 // Each has at once what it has stored itself, and soon what the others have.
-                await().atMost(TIMEOUT)
+                await().atMost(LONG_AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(cluster.running())
                                 .allSatisfy(node ->
                                         assertThat(stored.missingAt(node)).isZero()));
@@ -101,7 +100,7 @@ class RestartOfAllIT {
      */
     private void awaitRuns(int more) {
         List<NodeProcess> last = processes.subList(processes.size() - ALL.size(), processes.size());
-        await().atMost(TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> last.stream().mapToLong(node -> ran(node).size()).sum() >= more
                         && Collections.max(ran()) > System.currentTimeMillis() - 2 * SECOND);
     }

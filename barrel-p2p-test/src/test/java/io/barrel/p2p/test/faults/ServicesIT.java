@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,7 +35,6 @@ class ServicesIT {
     private static final int VICTIM = 12;
     private static final int REGISTRATIONS = 100;
     private static final int OF_ONE = 50;
-    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration CHURN = Duration.ofSeconds(15);
@@ -87,7 +87,7 @@ class ServicesIT {
         }
         assertThat(max).isGreaterThan(TimingProfile.CHURN.membership().activeSize());
         for (NodeProcess node : nodes()) {
-            await().atMost(AWAIT_TIMEOUT)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .pollInterval(POLL)
                     .until(() -> node.services().otherLinks() == 0);
             assertThat(node.services().activeLinks()).isPositive();
@@ -134,7 +134,7 @@ class ServicesIT {
         cluster.kill(List.of(VICTIM));
 
         List<NodeProcess> survivors = nodes();
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> {
@@ -150,7 +150,7 @@ class ServicesIT {
             assertThat(node.services().call("doomed-0", TIMEOUT)).isEqualTo("!NO_SUCH_SERVICE");
             assertThat(node.services().request(victim, "who", TIMEOUT)).isEqualTo("!UNREACHABLE");
             awaitNothingPending(node);
-            await().atMost(AWAIT_TIMEOUT)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .pollInterval(POLL)
                     .until(() -> doom(node, begin).size() == 1 + OF_ONE);
             List<String> reported = doom(node, begin);
@@ -227,7 +227,7 @@ class ServicesIT {
         awaitRelayedAnswer(other, "beyond5-0", one);
 
         cluster.network().restore();
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollInterval(POLL)
                 .until(() ->
                         one.services().relayedLinks() == 0 && other.services().relayedLinks() == 0);
@@ -237,7 +237,7 @@ class ServicesIT {
 
     /** A link that was up when the path was cut may cost a call its time; the next finds the way. Idle links are closed soon. */
     private static void awaitRelayedAnswer(NodeProcess from, String service, NodeProcess owner) {
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> from.services()
@@ -247,7 +247,7 @@ class ServicesIT {
     }
 
     private static void awaitNothingPending(NodeProcess node) {
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> node.services().pending() == 0);
@@ -259,7 +259,7 @@ class ServicesIT {
 
     /** Waits until every node sees all services of that prefix. */
     private void awaitOffered(NodeId member, String prefix) {
-        await().atMost(AWAIT_TIMEOUT)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollInterval(POLL)
                 .until(() -> nodes().stream()
                         .allMatch(node ->
@@ -267,7 +267,7 @@ class ServicesIT {
     }
 
     private static long awaitSeen(NodeProcess node, String service) {
-        return await().atMost(AWAIT_TIMEOUT)
+        return await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> node.services().seenAt(service), time -> time != 0);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +25,6 @@ class SuspicionTimes {
 
     private static final int NODES = 10;
     private static final int ROUNDS = 4;
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SHORT_STOP = Duration.ofSeconds(3);
     private static final int SERVICES = 10;
 
@@ -107,7 +107,7 @@ class SuspicionTimes {
     }
 
     private static long awaitEvent(NodeProcess witness, String type, int victim, long begin) {
-        return await().atMost(TIMEOUT).until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
+        return await().atMost(LONG_AWAIT_TIMEOUT).until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
     }
 
     private static long firstEvent(NodeProcess witness, String type, int victim, long begin) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.sample.deploy;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Clients implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 50;
 
     private final List<Container> ready = new CopyOnWriteArrayList<>();
@@ -69,7 +69,7 @@ final class Clients implements AutoCloseable {
         for (Container reader : ready) {
             await(text)
                     .pollInterval(Duration.ofMillis(10))
-                    .atMost(PATIENCE)
+                    .atMost(AWAIT_TIMEOUT)
                     .until(() -> reader.text("/api/messages").contains('"' + text + '"'));
         }
     }

@@ -1,12 +1,12 @@
 package io.barrel.p2p.sample.deploy;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 /** The nodes of the compose file as processes, with what the file gives to each. */
 final class ComposeCluster implements AutoCloseable {
 
-    private static final Duration MEET = Duration.ofMinutes(3);
     private static final Map<String, String> GIVEN = Map.of("BARREL_P2P_COOKIE", "only-for-this-test");
 
     private final ComposeFile compose = new ComposeFile();
@@ -87,7 +86,7 @@ final class ComposeCluster implements AutoCloseable {
 
     /** As {@link #awaitMesh}, of some of them. */
     void awaitMeshOf(List<String> names) {
-        await().atMost(MEET).untilAsserted(() -> {
+        await().atMost(PROCESS_TIMEOUT).untilAsserted(() -> {
             for (String name : names) {
                 List<String> others =
                         names.stream().filter(other -> !other.equals(name)).toList();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.sample.deploy;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,6 @@ import tools.jackson.databind.JsonNode;
 class ComposeIT {
 
     private static final Path LOGS = Path.of("target/it-logs/ComposeIT").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int SIGTERM = 128 + 15;
     private static final String STOPPED = "node-3";
     private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
@@ -201,7 +200,7 @@ class ComposeIT {
     void prometheusScrapesTheNodesAndEvaluatesTheRules() {
         PrometheusServer server = prometheus();
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(PROCESS_TIMEOUT).untilAsserted(() -> {
             assertThat(server.targets())
                     .hasSize(3)
                     .allSatisfy(target -> assertThat(target.path("health").asString())
@@ -222,7 +221,7 @@ class ComposeIT {
     void everyQueryOfTheDashboardHasAnAnswer() {
         PrometheusServer server = prometheus();
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(PROCESS_TIMEOUT).untilAsserted(() -> {
             for (Monitoring.Target target : Monitoring.dashboard()) {
                 // Failures are left out while there are none.
                 String query = target.query().text().replaceAll("\\) > 0$", ")");
@@ -242,7 +241,7 @@ class ComposeIT {
                 .toList();
 
         assertThat(percentiles).hasSize(5);
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .untilAsserted(() -> assertThat(percentiles)
                         .allSatisfy(query -> assertThat(server.query(query))
                                 .as(query)
@@ -254,7 +253,7 @@ class ComposeIT {
     /** Has every node ask every node. */
     private static void askAround() {
         for (Container node : cluster.nodes()) {
-            await().atMost(PATIENCE)
+            await().atMost(PROCESS_TIMEOUT)
                     .until(() -> Stream.generate(() -> node.json("/api/price"))
                                     .limit(6)
                                     .map(price -> price.path("node").asString())
@@ -274,7 +273,7 @@ class ComposeIT {
                 cluster.nodes().stream().map(node -> "localhost:" + node.port()).toList(),
                 LOGS.resolve("prometheus.log"));
         prometheus = server;
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .until(() -> server.query("barrel_p2p_hyparview_view{view=\"active\"} == 2")
                                 .size()
                         == 3);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.sample.deploy;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -33,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a loopback address of its own")
 @Tag("pre-release")
 class KubernetesIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @TempDir
     private Path directory;
@@ -77,21 +76,21 @@ class KubernetesIT {
         }
 
         second.stop(Duration.ofSeconds(manifests.pod().getTerminationGracePeriodSeconds()));
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .until(() -> first.json("/actuator/p2p/views").path("active").isEmpty());
         assertThat(probes(first)).containsExactly(200, 200, 200);
 
         Container again = start(image, names.get(1), hosts.get(1));
         awaitProbes(again, 200, 200, 200);
         again.close();
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .until(() -> first.json("/actuator/p2p/views").path("active").isEmpty());
         awaitProbes(first, 200, 200, 200);
 
         Container silent = start(image, names.get(1), hosts.get(1));
         awaitProbes(silent, 200, 200, 200);
         silent.signal("STOP");
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .until(() -> first.json("/actuator/health")
                         .at("/components/p2p/details/state")
                         .asString()
@@ -114,7 +113,7 @@ class KubernetesIT {
                 image,
                 name(1),
                 Host.make(dns, List.of(name(0), name(1)), service).get(1));
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(PROCESS_TIMEOUT).until(() -> {
             assertThat(probes(first)).containsExactly(200, 200, 200);
             return probes(next).equals(List.of(200, 200, 200));
         });
@@ -236,7 +235,7 @@ class KubernetesIT {
 
     private void awaitProbes(Container pod, Integer... expected) {
         assertThat(pod.port()).isPositive(); // a start may take longer than the rest
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(probes(pod)).containsExactly(expected));
+        await().atMost(PROCESS_TIMEOUT).untilAsserted(() -> assertThat(probes(pod)).containsExactly(expected));
     }
 
     /** What the probes get: start, liveness, readiness. */
@@ -250,7 +249,7 @@ class KubernetesIT {
     }
 
     private void awaitPeer(Container pod, String peer) {
-        await().atMost(PATIENCE)
+        await().atMost(PROCESS_TIMEOUT)
                 .untilAsserted(() -> assertThat(pod.json("/actuator/p2p/views")
                                 .path("active")
                                 .valueStream()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.sample.deploy;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.testsupport.ChildProcess;
@@ -15,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +28,6 @@ final class PrometheusServer extends ChildProcess {
     static final String PROGRAM = "prometheus";
 
     private static final Path CONFIG = ComposeFile.FILE.resolveSibling("prometheus.yml");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final HttpClient http = HttpClient.newHttpClient();
     private static final JsonMapper json = new JsonMapper();
 
@@ -60,7 +59,7 @@ final class PrometheusServer extends ChildProcess {
                         "--web.listen-address=" + address)
                 .directory(directory);
         PrometheusServer server = new PrometheusServer(command, log, "http://" + address);
-        await().alias("Prometheus; see " + log).atMost(PATIENCE).until(server::isReady);
+        await().alias("Prometheus; see " + log).atMost(LONG_AWAIT_TIMEOUT).until(server::isReady);
         return server;
     }
 

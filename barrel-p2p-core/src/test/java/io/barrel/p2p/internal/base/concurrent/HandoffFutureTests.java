@@ -1,10 +1,10 @@
 package io.barrel.p2p.internal.base.concurrent;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class HandoffFutureTests {
-
-    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final HandoffFuture<Integer> future = new HandoffFuture<>(0);
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.lease;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,8 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ArbiterCallsTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** Blocks each acquisition, as a pool does while the database is down. */
     private static final class BlockingArbiter implements LeaseArbiter {
@@ -67,12 +66,12 @@ class ArbiterCallsTests {
             List<CompletableFuture<OptionalLong>> blocked = Stream.generate(() -> calls.acquire(request, 1))
                     .limit(ArbiterCalls.MAX_BLOCKED)
                     .toList();
-            await().atMost(PATIENCE).until(() -> arbiter.grants.getQueueLength() == blocked.size());
+            await().atMost(AWAIT_TIMEOUT).until(() -> arbiter.grants.getQueueLength() == blocked.size());
             calls.onStopped();
 
             arbiter.grants.release();
 
-            assertThat(arbiter.released).succeedsWithin(PATIENCE).isEqualTo(request);
+            assertThat(arbiter.released).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(request);
         } finally {
             arbiter.grants.release(ArbiterCalls.MAX_BLOCKED);
             threads.shutdown();

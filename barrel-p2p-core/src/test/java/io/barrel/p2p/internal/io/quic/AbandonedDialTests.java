@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,14 +41,14 @@ class AbandonedDialTests {
                 client.dial(server.address(), false, bound);
                 CompletableFuture<Boolean> after = new CompletableFuture<>();
                 client.run(() -> client.transport.loop().schedule(() -> after.complete(true), bound + 1));
-                assertThat(after).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT);
+                assertThat(after).succeedsWithin(AWAIT_TIMEOUT);
             }
         } finally {
             busy.set(false);
         }
 
         assertThat(client.dialFailures).isNotEmpty();
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> server.transport.statistics().pendingHandshakes() == 0);
         assertThat(server.authenticator.reports)
                 .extracting(HandshakeReport::failure)

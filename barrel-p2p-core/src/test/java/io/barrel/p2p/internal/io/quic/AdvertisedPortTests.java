@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +12,6 @@ import java.net.InetAddress;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ class AdvertisedPortTests {
         try (UdpRelay outside = new UdpRelay(inside, (toServer, number) -> false);
                 LocalNode contact = new LocalNode(base, "contact", builder -> builder).start();
                 LocalNode peer = new LocalNode(base, "peer", to(contact)).start()) {
-            await().atMost(30, TimeUnit.SECONDS)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(peer.activePeers()).contains(contact.name));
 
             UnaryOperator<BarrelP2pConfig.Builder> behind = builder -> to(contact)
@@ -39,7 +39,7 @@ class AdvertisedPortTests {
             try (LocalNode hidden = new LocalNode(base, "unseen", behind).start()) {
                 assertThat(hidden.contact()).isEqualTo(outside.address().toString());
                 // The contact tells its peer of the newcomer, and the peer dials. If both do, the smaller name wins.
-                await().atMost(30, TimeUnit.SECONDS)
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(peer.p2p.connections())
                                 .filteredOn(connection -> connection.peer().equals(hidden.name))
                                 .singleElement()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,14 +27,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Live nodes of one cluster, their attackers, and the assertions that hold for every attack. */
 final class AttackFixture implements AutoCloseable {
-
-    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     static final Cookie COOKIE = Cookie.of("only-we-know");
 
@@ -166,7 +164,7 @@ final class AttackFixture implements AutoCloseable {
     /** An honest node still gets in. */
     void assertServes(LocalNode node) {
         LocalNode friend = node("friend", address(node));
-        await().atMost(30, TimeUnit.SECONDS)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(node.activePeers()).contains(friend.name));
     }
 

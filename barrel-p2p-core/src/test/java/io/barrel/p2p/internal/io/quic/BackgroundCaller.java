@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // a call that fails is remembered
 final class BackgroundCaller implements AutoCloseable {
 
-    private static final Duration TIMEOUT = AttackFixture.AWAIT_TIMEOUT;
+    private static final Duration TIMEOUT = AWAIT_TIMEOUT;
     private static final long PAUSE_MILLIS = 2;
 
     private final Messaging messaging;
@@ -61,7 +62,7 @@ final class BackgroundCaller implements AutoCloseable {
     /** Waits until so many further calls are answered. */
     void awaitMore(int calls) {
         int before = answered();
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> answered() >= before + calls || !failures.isEmpty());
         assertNoneFailed();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,7 +52,7 @@ class CertificateTests {
     private void assertExchangesFrames(Link link) {
         int before = b.frames.size();
         a.send(link, Protocols.MEMBERSHIP, new byte[] {7});
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
+        await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
     }
 
     private static boolean isOutdated(TransportTestNode node, Link link) {
@@ -107,9 +108,9 @@ class CertificateTests {
         assertExchangesFrames(a.lastLink());
 
         a.run(() -> a.lastLink().close(CloseReason.IDLE));
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
         a.links.clear();
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> {
+        await().atMost(AWAIT_TIMEOUT).until(() -> {
             System.gc();
             return contexts.get() == null;
         });

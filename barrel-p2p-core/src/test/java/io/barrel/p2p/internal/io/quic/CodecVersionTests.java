@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -71,7 +72,7 @@ class CodecVersionTests {
                     node.address(),
                     bootstrap -> bootstrap.option(
                             QuicChannelOption.QLOG, new QLogConfiguration(qlog.toString(), "peer", "test")));
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(connection::isClosed);
+            await().atMost(AWAIT_TIMEOUT).until(connection::isClosed);
         }
 
         String frames = Files.readString(qlog);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -57,14 +58,14 @@ class ConnectionMigrationTests {
         }
 
         Optional<Reason> await() {
-            assertThat(reason).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT);
+            assertThat(reason).succeedsWithin(AWAIT_TIMEOUT);
             return reason.join();
         }
     }
 
     private static Optional<Reason> migrate(TransportTestNode node, Link link) {
         Outcome outcome = new Outcome();
-        node.run(() -> link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), outcome));
+        node.run(() -> link.migrate(AWAIT_TIMEOUT.toMillis(), outcome));
         return outcome.await();
     }
 
@@ -80,7 +81,7 @@ class ConnectionMigrationTests {
     }
 
     private void awaitSeen(Link link, Link theirs) {
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> seenPort(b, theirs) == localPort(a, link));
     }
@@ -96,7 +97,7 @@ class ConnectionMigrationTests {
     }
 
     private static void awaitInOrder(TransportTestNode node, int count) {
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> node.frames.size() >= count);
+        await().atMost(AWAIT_TIMEOUT).until(() -> node.frames.size() >= count);
         assertThat(node.payloads())
                 .extracting(payload -> ByteBuffer.wrap(payload).getInt())
                 .containsExactlyElementsOf(IntStream.range(0, count).boxed().toList());
@@ -134,9 +135,9 @@ class ConnectionMigrationTests {
         Channel left = a.onLoop(() -> socketOf(link));
         CompletableFuture<Boolean> open = new CompletableFuture<>();
 
-        a.run(() -> link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), failure -> open.complete(left.isOpen())));
+        a.run(() -> link.migrate(AWAIT_TIMEOUT.toMillis(), failure -> open.complete(left.isOpen())));
 
-        assertThat(open).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT).isEqualTo(true);
+        assertThat(open).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(true);
     }
 
     private static Channel socketOf(Link link) {
@@ -186,7 +187,7 @@ class ConnectionMigrationTests {
     void framesArriveWhileNothingIsReceivedAtTheNewPort() {
         Link link = a.link(b);
         Link theirs = b.lastLink();
-        moveWhereNothingIsReceived(link, TransportTestNode.AWAIT_TIMEOUT.toMillis());
+        moveWhereNothingIsReceived(link, AWAIT_TIMEOUT.toMillis());
         sendMany(a, link, 0);
         sendMany(b, theirs, 0);
 
@@ -223,8 +224,8 @@ class ConnectionMigrationTests {
         Outcome first = new Outcome();
         Outcome second = new Outcome();
         a.run(() -> {
-            link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), first);
-            link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), second);
+            link.migrate(AWAIT_TIMEOUT.toMillis(), first);
+            link.migrate(AWAIT_TIMEOUT.toMillis(), second);
         });
 
         assertThat(second.await()).contains(Reason.REFUSED);
@@ -253,12 +254,12 @@ class ConnectionMigrationTests {
         int first = localPort(a, link);
         assertThat(migrate(a, link)).isEmpty();
         int second = localPort(a, link);
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> isFree(first));
+        await().atMost(AWAIT_TIMEOUT).until(() -> isFree(first));
         assertThat(isFree(second)).isFalse();
 
         a.run(() -> link.close(CloseReason.SHUTDOWN));
 
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> isFree(second));
+        await().atMost(AWAIT_TIMEOUT).until(() -> isFree(second));
         assertThat(migrate(a, link)).contains(Reason.NOT_LINKED);
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -64,7 +65,7 @@ class DataLaneTests {
                 theirs.send(3, numbered(i, 10));
             }
         });
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 800 && a.frames.size() == 100);
+        await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 800 && a.frames.size() == 100);
         for (int lane = 0; lane < Link.LANES; lane++) {
             assertThat(numbers(b, 1_000 * lane, 1_000 * (lane + 1)))
                     .hasSize(100)
@@ -83,7 +84,7 @@ class DataLaneTests {
             link.send(2, numbered(7, 1));
         });
         assertThat(a.onLoop(() -> link.pendingBytes(5) + link.pendingBytes(2))).isNotNegative();
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 4 && !a.drained.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 4 && !a.drained.isEmpty());
         assertThat(a.drained).containsExactly(5);
         assertThat(a.onLoop(() -> link.pendingBytes(5))).isZero();
     }
@@ -104,7 +105,7 @@ class DataLaneTests {
                 int number = i;
                 a.run(() -> link.send(1, numbered(number, 1 << 20)));
             }
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
             assertThat(a.ends).containsExactly(new LinkEnd(LinkEnd.By.US, CloseReason.OVERFLOW));
         } finally {
             blocked.countDown();
@@ -133,7 +134,7 @@ class DataLaneTests {
                         });
             }
         });
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> b.frames.size() == Link.LANES + Link.STREAM_LANES
                         && b.transport.statistics().preambleDropped() == 1);
         assertThat(b.ends).isEmpty();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,14 +36,14 @@ class DatagramRelayTests {
 
     private static void dial(TransportTestNode node, PeerAddress address) {
         node.run(() ->
-                node.transport.dial(new DialRequest(address, B, 0, false, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
+                node.transport.dial(new DialRequest(address, B, 0, false, AWAIT_TIMEOUT.toMillis())));
     }
 
     private void assertLinkedAt(TransportTestNode a, PeerAddress address) {
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
         assertThat(a.lastLink().remoteAddress()).isEqualTo(address);
         a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[100_000]);
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
     }
 
     @Test
@@ -87,7 +88,7 @@ class DatagramRelayTests {
                 TransportTestNode a = dialler(shortTimeout)) {
             dial(a, silent.address());
 
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT.dividedBy(2)).until(() -> !a.dialFailures.isEmpty());
+            await().atMost(AWAIT_TIMEOUT.dividedBy(2)).until(() -> !a.dialFailures.isEmpty());
             assertThat(a.dialFailures)
                     .singleElement()
                     .satisfies(failure -> assertThat(failure.detail()).endsWith("within 123 ms"));
@@ -101,7 +102,7 @@ class DatagramRelayTests {
         })) {
             dial(a, b.address());
 
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.dialFailures.isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !a.dialFailures.isEmpty());
             assertThat(a.dialFailures).singleElement().satisfies(failure -> {
                 assertThat(failure.kind()).isEqualTo(DialFailure.Kind.UNRESOLVED);
                 assertThat(failure.detail()).contains("b@test", "the tunnel is down");

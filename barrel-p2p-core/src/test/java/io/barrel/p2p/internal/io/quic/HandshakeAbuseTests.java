@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -64,7 +65,7 @@ class HandshakeAbuseTests {
                 connection, fixture.handshakes("late"), () -> System.currentTimeMillis() + offMillis, 9);
 
         fixture.awaitRefusals(node, AuthFailure.TIMESTAMP_SKEW, 1);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(connection::isClosed);
+        await().atMost(AWAIT_TIMEOUT).until(connection::isClosed);
         await().untilAsserted(() -> assertThat(skewed.failure()).isEqualTo(AuthFailure.TIMESTAMP_SKEW));
         AttackFixture.assertUntouched(node);
         fixture.assertServes(node);
@@ -95,7 +96,7 @@ class HandshakeAbuseTests {
         }
 
         fixture.awaitRefusals(node, AuthFailure.HANDSHAKE_TIMEOUT, slow.size());
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> slow.stream().allMatch(RawConnection::isClosed)
                         && node.p2p.transport().pendingHandshakes() == 0);
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
@@ -131,7 +132,7 @@ class HandshakeAbuseTests {
         fixture.awaitRefusals(node, AuthFailure.MALFORMED_MESSAGE, connections.size());
 
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.MALFORMED_MESSAGE);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> connections.stream().allMatch(RawConnection::isClosed));
         assertThat(connections)
                 .allSatisfy(
@@ -213,10 +214,10 @@ class HandshakeAbuseTests {
         attackers++;
         RawHandshake handshake = new RawHandshake(
                 connection, fixture.handshakes("mallory" + attackers), System::currentTimeMillis, Integer.MAX_VALUE);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> handshake.isEstablished() && node.p2p.connections().size() == 1);
         RawConnection.write(handshake.control(), attack);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> connection.isClosed() && node.p2p.connections().isEmpty());
         assertThat(connection.closeCode()).isEqualTo(CloseReason.PROTOCOL_ERROR.code());
     }

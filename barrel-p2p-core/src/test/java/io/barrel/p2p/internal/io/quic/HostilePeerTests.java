@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -66,7 +67,7 @@ class HostilePeerTests {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Link link = a.link(b);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> {
                         for (int i = 0; i < 32 && b.ends.isEmpty() && a.ends.isEmpty(); i++) {
@@ -185,7 +186,7 @@ class HostilePeerTests {
                         .start();
                 RawPeer peer = new RawPeer(TestCertificate.fresh())) {
             RawConnection connection = peer.dial(b.address());
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> {
                         connection.whenUp(HostilePeerTests::sendDatagrams);
@@ -262,7 +263,7 @@ class HostilePeerTests {
             await().until(() -> b.transport.statistics().handshakesShed() > 0);
             assertThat(b.transport.statistics().pendingHandshakes()).isLessThanOrEqualTo(8);
             // The budget has cut them all off.
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> silent.transport.statistics().dials() == 0
                             && b.transport.statistics().pendingHandshakes() == 0);
             honest.link(b);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,9 +53,9 @@ class InboundPeerAddressTests {
 
             copied.set(b.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
             b.send(theirs, Protocols.MEMBERSHIP, new byte[1_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.frames.size() == 1);
 
             assertThat(seen(b, theirs)).isEqualTo(before);
             assertThat(received(observer)).isPositive().isLessThanOrEqualTo(3 * sent.get());
@@ -115,7 +116,7 @@ class InboundPeerAddressTests {
             Link link = a.link(b, nat.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
             b.send(b.lastLink(), Protocols.MEMBERSHIP, new byte[100_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
             assertThat(a.ends).isEmpty();
         }
     }

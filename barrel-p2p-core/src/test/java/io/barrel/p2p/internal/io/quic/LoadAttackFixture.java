@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,8 +39,6 @@ final class LoadAttackFixture implements AutoCloseable {
 
     /** For a handshake of which a thread may be paused for a while. */
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(5);
-
-    static final Duration AWAIT_TIMEOUT = AttackFixture.AWAIT_TIMEOUT;
 
     /** What the process may grow by over all attacks, what attackers leave included; heap and direct memory, each. */
     private static final long GROWTH = 64 << 20;

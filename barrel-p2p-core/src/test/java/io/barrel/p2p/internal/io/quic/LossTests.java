@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,7 +41,7 @@ class LossTests {
             a.run(() -> ours.watch(true));
             b.run(() -> theirs.watch(true));
             relay.cut();
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
             assertThat(a.ends).containsExactly(LOST);
             assertThat(b.ends).containsExactly(LOST);
         }
@@ -59,7 +60,7 @@ class LossTests {
             a.run(() -> watched.watch(true));
             long receivedBytes = b.onLoop(() -> b.links.get(0).statistics().bytesReceived());
             // Ten keep-alives of a watched link pass; nothing ends.
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> b.onLoop(() -> b.links.get(0).statistics().bytesReceived()) > receivedBytes + 10 * 30);
             assertThat(a.ends).isEmpty();
             assertThat(b.ends).isEmpty();
@@ -83,7 +84,7 @@ class LossTests {
                 other.watch(false);
             });
             relay.cut();
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
             assertThat(a.ends).containsExactly(LOST);
             assertThat(a.transport.statistics().links()).isEqualTo(1);
         }
@@ -110,7 +111,7 @@ class LossTests {
             });
             resumed.await();
             long before = a.onLoop(() -> link.statistics().bytesReceived());
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> a.onLoop(() -> link.statistics().bytesReceived()) > before + 8 * 25);
             assertThat(a.ends).isEmpty();
             assertThat(b.ends).isEmpty();
@@ -122,8 +123,8 @@ class LossTests {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b");
                 UdpRelay relay = new UdpRelay(b.address(), new FirstConnection())) {
-            a.dial(relay.address(), true, TransportTestNode.AWAIT_TIMEOUT.toMillis());
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            a.dial(relay.address(), true, AWAIT_TIMEOUT.toMillis());
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> a.links.size() == 1 || a.dialFailures.size() == 1);
             assertThat(a.dialFailures).isEmpty();
             await().until(() -> b.links.size() == 1);
@@ -174,7 +175,7 @@ class LossTests {
             Link link = a.link(b, relay.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[] {1});
             b.send(b.lastLink(), Protocols.MEMBERSHIP, new byte[] {2});
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
             assertThat(a.dialFailures).isEmpty();
         }
     }
@@ -193,7 +194,7 @@ class LossTests {
                             ByteBuffer.allocate(1_000).putInt(i).rewind()));
                 }
             });
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == count);
+            await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == count);
             for (int i = 0; i < count; i++) {
                 assertThat(ByteBuffer.wrap(b.payloads().get(i)).getInt()).isEqualTo(i);
             }
@@ -210,7 +211,7 @@ class LossTests {
             b.run(() -> theirs.watch(true));
             relay.cut();
             a.run(() -> link.close(CloseReason.SHUTDOWN));
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
             assertThat(a.ends).containsExactly(new LinkEnd(LinkEnd.By.US, CloseReason.SHUTDOWN));
             assertThat(b.ends).containsExactly(LOST);
         }
@@ -239,6 +240,6 @@ class LossTests {
         for (int i = 0; i < count; i++) {
             node.dial(address, true, 200);
         }
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> node.dialFailures.size() == wanted);
+        await().atMost(AWAIT_TIMEOUT).until(() -> node.dialFailures.size() == wanted);
     }
 }

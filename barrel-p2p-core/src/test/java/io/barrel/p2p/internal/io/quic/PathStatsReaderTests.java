@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,7 +36,7 @@ class PathStatsReaderTests {
     private void sendMuch(Link link) {
         int before = b.frames.size();
         a.send(link, Protocols.MEMBERSHIP, new byte[BYTES]);
-        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
+        await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
     }
 
     @Test
@@ -71,7 +72,7 @@ class PathStatsReaderTests {
             assertThat(path.packetsLost()).isPositive().isLessThan(path.packetsSent());
 
             a.run(() -> link.close(CloseReason.SHUTDOWN));
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty());
             assertThat(a.onLoop(link::path)).isEmpty();
             assertThat(a.transport.statistics().packetsSent()).isGreaterThanOrEqualTo(path.packetsSent());
             assertThat(a.transport.statistics().packetsLost()).isGreaterThanOrEqualTo(path.packetsLost());
@@ -100,7 +101,7 @@ class PathStatsReaderTests {
             nat.rebind();
             sendMuch(link);
 
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> !path(b, theirs).address().equals(before));
             assertThat(path(b, theirs).roundTrip()).isPositive();
             assertThat(b.ends).isEmpty();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -90,7 +91,7 @@ class QuicTransportTests {
                 link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.wrap(large)));
                 link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.allocate(0)));
             });
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == count + 2);
+            await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == count + 2);
             List<byte[]> payloads = b.payloads();
             for (int i = 0; i < count; i++) {
                 assertThat(ByteBuffer.wrap(payloads.get(i)).getInt()).isEqualTo(i);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,7 +89,7 @@ class RelayAttackTests {
         one.onReceived(other::send);
         other.onReceived(one::send);
 
-        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(() -> one.isClosed() && other.isClosed());
+        await().atMost(AWAIT_TIMEOUT).until(() -> one.isClosed() && other.isClosed());
 
         // What came before the end of a connection may be read after it.
         await().untilAsserted(() -> assertThat(List.of(one.refusal(), other.refusal()))
@@ -110,7 +111,7 @@ class RelayAttackTests {
         // HELLO with CHALLENGE, then RESPONSE: the node has accepted the signature when it sends OK.
         RawHandshake genuine = new RawHandshake(first, fixture.handshakes("mallory"), System::currentTimeMillis, 2);
         int helloChallengeResponse = 2 + 1 + 1 + 2 + 6 + 32 + 2 + 41 + 2 + 65;
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> first.receivedMessages().length > helloChallengeResponse);
         assertThat(first.refusal()).isEmpty();
         List<byte[]> recorded = List.copyOf(genuine.sent);
@@ -121,7 +122,7 @@ class RelayAttackTests {
         recorded.forEach(second::send);
 
         fixture.awaitRefusals(node, AuthFailure.SIGNATURE_INVALID, 1);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(second::isClosed);
+        await().atMost(AWAIT_TIMEOUT).until(second::isClosed);
         await().untilAsserted(() -> assertThat(second.refusal()).contains(AuthFailure.SIGNATURE_INVALID));
         AttackFixture.assertUntouched(node);
         fixture.assertServes(node);
@@ -143,7 +144,7 @@ class RelayAttackTests {
             clients.add(fixture.node("c" + packet, relay.address()));
         }
 
-        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> lost.get() == 14
                         && clients.stream()
                                 .noneMatch(client -> client.activePeers().isEmpty())
@@ -166,7 +167,7 @@ class RelayAttackTests {
     private void assertBothRefuseTheSignature(LocalNode server, LocalNode client) {
         fixture.awaitRefusals(server, AuthFailure.SIGNATURE_INVALID, 1);
         fixture.awaitRefusals(client, AuthFailure.SIGNATURE_INVALID, 1);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             List<String> own = fixture.warnings().stream()
                     .filter(line -> line.contains("reason=signature_invalid byPeer=false"))
                     .toList();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,14 +30,14 @@ class RelayedLinkTests {
             forward(a, b);
             forward(b, a);
             a.run(() -> a.transport.dial(
-                    DialRequest.over(ROUTE, b.address(), 0, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
+                    DialRequest.over(ROUTE, b.address(), 0, AWAIT_TIMEOUT.toMillis())));
+            await().atMost(AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
             a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
 
             a.run(() -> a.lastLink().close(CloseReason.IDLE));
 
-            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty() && !b.ends.isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty() && !b.ends.isEmpty());
         }
 
         assertThat(packetSizes).isNotEmpty().doesNotContain(0);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -37,7 +38,7 @@ class SocketKindTests {
             from.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(CONTENT), to.localAddress()))
                     .syncUninterruptibly();
 
-            assertThat(received).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT).satisfies(packet -> {
+            assertThat(received).succeedsWithin(AWAIT_TIMEOUT).satisfies(packet -> {
                 assertThat(packet.content()).isEqualTo(Unpooled.wrappedBuffer(CONTENT));
                 assertThat(packet.sender()).isEqualTo(from.localAddress());
             });

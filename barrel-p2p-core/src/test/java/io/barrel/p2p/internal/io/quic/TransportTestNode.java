@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A transport with a scripted authenticator and a listener that remembers everything. */
 final class TransportTestNode implements TransportListener, AutoCloseable {
-
-    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final TestCertificate CERTIFICATES = TestCertificate.fresh();
 

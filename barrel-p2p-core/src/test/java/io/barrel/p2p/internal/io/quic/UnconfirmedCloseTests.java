@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
-import static io.barrel.p2p.internal.io.quic.TransportTestNode.AWAIT_TIMEOUT;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.iterable;
 import static org.awaitility.Awaitility.await;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -113,7 +114,7 @@ class EndpointNamesTests {
                         node.reminders().schedule(name, name, Reminder.in(day)).toCompletableFuture()))
                 .toList()
                 .forEach(CompletableFuture::join);
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> node.schedules().jobs().size() == NAMES.size()
                         && node.leaders().elections().size() == NAMES.size());
     }

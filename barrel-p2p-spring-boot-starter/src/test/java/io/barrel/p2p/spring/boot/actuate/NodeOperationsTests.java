@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,8 +34,6 @@ import tools.jackson.databind.JsonNode;
 /** The operations of {@code /actuator/p2p} on a real node, over real HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NodeOperationsTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private @Nullable NodeApplication readOnlyApplication;
     private @Nullable NodeApplication application;
@@ -133,14 +132,14 @@ class NodeOperationsTests {
     void nodeJoinsAndLeavesOnRequest() {
         JsonNode joined = NodeApplication.json(join(readOnly().contact()));
         assertThat(joined.path("active").path(0).path("node").asString()).isEqualTo("orders@read-only");
-        await().atMost(PATIENCE).until(() -> readOnly().sees(node()));
+        await().atMost(AWAIT_TIMEOUT).until(() -> readOnly().sees(node()));
 
         JsonNode left = NodeApplication.json(node().send("POST", "/p2p/membership/leave", null));
 
         assertThat(left.path("active").isEmpty()).isTrue();
         assertThat(node().json("/p2p").path("node").path("state").asString()).isEqualTo("left");
         assertThat(node().json("/p2p").path("views").path("active").isEmpty()).isTrue();
-        await().atMost(PATIENCE).until(() -> !readOnly().sees(node()));
+        await().atMost(AWAIT_TIMEOUT).until(() -> !readOnly().sees(node()));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import static io.barrel.p2p.browser.Page.awaitPage;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.BarrelP2p;
@@ -40,7 +41,6 @@ final class TroubledCluster implements AutoCloseable {
     static final String UNPAID = "orders/unpaid";
 
     private static final Duration DAY = Duration.ofDays(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ShardOptions PARTITIONS =
             ShardOptions.builder().partitions(64).build();
 
@@ -110,7 +110,7 @@ final class TroubledCluster implements AutoCloseable {
                 once.timeout(Duration.ofSeconds(1)).build(),
                 run -> end.join());
         for (String job : List.of("nightly-report", "search-index")) {
-            awaitPage(() -> assertThat(schedules.runNow(job)).succeedsWithin(PATIENCE));
+            awaitPage(() -> assertThat(schedules.runNow(job)).succeedsWithin(LONG_AWAIT_TIMEOUT));
         }
         ScheduledJob retired = schedules.schedule("legacy-export", Recurrence.every(Duration.ofSeconds(2)), run -> {});
         awaitPage(() -> assertThat(
@@ -135,7 +135,7 @@ final class TroubledCluster implements AutoCloseable {
         billing.node().leaders().campaign("cleanup");
         Candidacy exports = node.leaders().campaign("exports");
         awaitPage(() -> assertThat(exports.leadership()).isPresent());
-        assertThat(exports.resign(Duration.ofHours(1))).succeedsWithin(PATIENCE);
+        assertThat(exports.resign(Duration.ofHours(1))).succeedsWithin(LONG_AWAIT_TIMEOUT);
     }
 
     @Override

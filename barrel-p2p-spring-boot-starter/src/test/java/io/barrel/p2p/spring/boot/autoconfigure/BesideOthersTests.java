@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +12,6 @@ import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.spring.boot.service.P2pService;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +29,6 @@ import org.springframework.context.annotation.Import;
 /** Real applications that are put together in other ways than most. */
 @Tag("long")
 class BesideOthersTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -68,7 +66,7 @@ class BesideOthersTests {
                 assertThat(child.getBean(BarrelP2p.class)).isSameAs(parent.getBean(BarrelP2p.class));
                 assertThatDeskHearsAndServes(child, other);
             }
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> !other.node().services().services().contains("greeting"));
             assertThat(parent.getBean(BarrelP2p.class).node()).isPresent();
         }
@@ -86,17 +84,17 @@ class BesideOthersTests {
                         "spring.application.name=lazy",
                         "barrel.p2p.contact-nodes=" + other.contact())) {
             assertThatDeskHearsAndServes(lazy.context, other);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(lazy.events()).hasAtLeastOneElementOfType(PeerUp.class));
             DiscoveryClient discovery = other.context.getBean(DiscoveryClient.class);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(discovery.getInstances("lazy")).hasSize(1));
         }
     }
 
     private static void assertThatDeskHearsAndServes(ConfigurableApplicationContext context, NodeApplication other) {
-        await().atMost(PATIENCE).until(() -> other.node().services().services().contains("greeting"));
+        await().atMost(AWAIT_TIMEOUT).until(() -> other.node().services().services().contains("greeting"));
 
         other.node().gossip().publish("news", "hello".getBytes(StandardCharsets.UTF_8));
         String greeting = other.context
@@ -105,7 +103,7 @@ class BesideOthersTests {
                 .greet("Ada");
 
         assertThat(greeting).isEqualTo("Hello, Ada");
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(context.getBean(Desk.class).heard).contains("hello"));
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,8 +55,6 @@ class MetricsReferenceTests {
     /** The class of the exception, as every observation has it: no list of those. */
     private static final String ERROR = "error";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     /** Meters of which two nodes that work do not have every outcome. */
     private static final Set<String> OF_MESSAGES =
             Set.of("barrel.p2p.request.duration", "barrel.p2p.request", "barrel.p2p.send", "barrel.p2p.publish");
@@ -78,11 +76,11 @@ class MetricsReferenceTests {
                             "contact-nodes=" + contact.contact(),
                             "cookie=another-one",
                             "jdbc.enabled=true")) {
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(
                                 () -> assertThat(tags(contact, peer, stranger).get(HANDSHAKE))
                                         .isEqualTo("timer {outcome=[fail, ok], role=[client, server]}"));
-                await().atMost(PATIENCE).until(() -> peer.sees(contact) && contact.sees(peer));
+                await().atMost(AWAIT_TIMEOUT).until(() -> peer.sees(contact) && contact.sees(peer));
                 exchangeMessages(peer, contact);
                 registered.putAll(tags(contact, peer, stranger));
             }
@@ -138,21 +136,21 @@ class MetricsReferenceTests {
     private static void exchangeMessages(NodeApplication from, NodeApplication to) {
         Messaging messaging = from.context.getBean(Messaging.class);
         ByteBuffer nothing = ByteBuffer.allocate(0);
-        assertThat(messaging.send(to.name(), "echo", nothing)).succeedsWithin(PATIENCE);
-        assertThat(messaging.send(NodeId.of("nobody@nowhere"), "echo", nothing)).failsWithin(PATIENCE);
+        assertThat(messaging.send(to.name(), "echo", nothing)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(messaging.send(NodeId.of("nobody@nowhere"), "echo", nothing)).failsWithin(AWAIT_TIMEOUT);
         Gossip gossip = from.context.getBean(Gossip.class);
-        assertThat(gossip.publish("news", nothing)).succeedsWithin(PATIENCE);
-        assertThat(gossip.publish("failing", nothing)).succeedsWithin(PATIENCE);
-        assertThat(messaging.request(to.name(), "echo", nothing, PATIENCE)).succeedsWithin(PATIENCE);
+        assertThat(gossip.publish("news", nothing)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(gossip.publish("failing", nothing)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(messaging.request(to.name(), "echo", nothing, AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
         for (String address : List.of("failing", "nobody")) {
-            assertThat(messaging.request(to.name(), address, nothing, PATIENCE)).failsWithin(PATIENCE);
+            assertThat(messaging.request(to.name(), address, nothing, AWAIT_TIMEOUT)).failsWithin(AWAIT_TIMEOUT);
         }
-        assertThat(messaging.request(NodeId.of("nobody@nowhere"), "echo", nothing, PATIENCE))
-                .failsWithin(PATIENCE);
+        assertThat(messaging.request(NodeId.of("nobody@nowhere"), "echo", nothing, AWAIT_TIMEOUT))
+                .failsWithin(AWAIT_TIMEOUT);
         CompletableFuture<ByteBuffer> cancelled =
-                messaging.request(to.name(), "never", nothing, PATIENCE).toCompletableFuture();
+                messaging.request(to.name(), "never", nothing, AWAIT_TIMEOUT).toCompletableFuture();
         cancelled.cancel(true);
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(tags(from, to))
                         .hasEntrySatisfying(
                                 "barrel.p2p.request", text -> assertThat(text).contains("cancelled"))

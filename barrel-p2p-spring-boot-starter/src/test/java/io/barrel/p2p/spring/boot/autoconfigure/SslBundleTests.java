@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -44,8 +45,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** The certificate of a node from an SSL bundle, and from its updates. */
 @ExtendWith(OutputCaptureExtension.class)
 class SslBundleTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -121,7 +120,7 @@ class SslBundleTests {
                         directory.resolve("peer"),
                         "barrel.p2p.node-name=peer@host",
                         "barrel.p2p.contact-nodes=" + node.contact())) {
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .until(() -> !peer.node().membership().views().active().isEmpty());
             assertThat(fingerprint(node)).isEqualTo(first.fingerprint());
             assertThat(directory.resolve("orders@host/quic")).doesNotExist();
@@ -130,10 +129,10 @@ class SslBundleTests {
             NodeCertificate second = write(lasting(Duration.ofDays(120)));
 
             KeyRotated told = new KeyRotated(KeyRotated.Kind.CERTIFICATE, second.fingerprint());
-            await().atMost(PATIENCE).until(() -> node.events().contains(told));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> node.events().contains(told));
             assertThat(fingerprint(node)).isEqualTo(second.fingerprint());
             assertThat(secondsToExpiry(node)).isBetween(119.0 * 86_400, 120.0 * 86_400);
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(peer.node().connections())
                             .singleElement()
                             .satisfies(connection ->
@@ -155,18 +154,18 @@ class SslBundleTests {
                             .getPrivate()
                             .getEncoded());
 
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .until(
                             () -> output.getOut()
                                     .contains(
                                             "The SSL bundle 'node' was updated, but has no certificate that this node can use"));
             assertThat(fingerprint(node)).isEqualTo(first.fingerprint());
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(node.node().problems().current())
                             .extracting(Problem::subject)
                             .contains("certificate"));
             NodeCertificate third = write(lasting(Duration.ofDays(90)));
-            await().atMost(PATIENCE).until(() -> fingerprint(node).equals(third.fingerprint()));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> fingerprint(node).equals(third.fingerprint()));
             assertThat(node.node().problems().current())
                     .extracting(Problem::subject)
                     .doesNotContain("certificate");

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -32,8 +33,6 @@ import org.springframework.security.core.userdetails.cache.SpringCacheBasedUserC
 
 /** Caches of two nodes as programs see them. */
 class P2pCacheManagerTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final List<LinkedEvictions> nodes = LinkedEvictions.of(2);
     private final P2pCacheManager manager = new P2pCacheManager(nodes.get(0), null);
@@ -302,7 +301,7 @@ class P2pCacheManagerTests {
             return "loaded once";
         });
         assertThat(first).isEqualTo("loaded once");
-        assertThat(second).succeedsWithin(PATIENCE).isEqualTo("loaded once");
+        assertThat(second).succeedsWithin(AWAIT_TIMEOUT).isEqualTo("loaded once");
         assertThat(loads).hasValue(1);
     }
 
@@ -311,7 +310,7 @@ class P2pCacheManagerTests {
         String first = here().get("apple", () -> {
             there().evict("apple");
             CompletableFuture<String> second = CompletableFuture.supplyAsync(() -> here().get("apple", () -> "new"));
-            assertThat(second).succeedsWithin(PATIENCE).isEqualTo("new");
+            assertThat(second).succeedsWithin(AWAIT_TIMEOUT).isEqualTo("new");
             return "old";
         });
         assertThat(first).isEqualTo("old");
@@ -349,7 +348,7 @@ class P2pCacheManagerTests {
                         task -> new Thread(task).start()))
                 .toList();
         assertThat(CompletableFuture.allOf(calls.get(0), calls.get(1)))
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withRootCauseInstanceOf(IllegalStateException.class);
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.calls;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Customers implements AutoCloseable {
 
     private static final long PERIOD_MILLIS = 50;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -79,10 +79,10 @@ final class Customers implements AutoCloseable {
     /** The calls from now on are of something else; returns those before, when all have ended. */
     Calls take() {
         int made = calls.made();
-        await().atMost(PATIENCE).until(() -> calls.made() >= made + 20);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> calls.made() >= made + 20);
         Calls before = calls;
         calls = new Calls();
-        await().atMost(PATIENCE).until(() -> before.ended.get() == before.made.get());
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> before.ended.get() == before.made.get());
         return before;
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.calls;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +11,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +26,6 @@ import org.springframework.boot.WebApplicationType;
  */
 class RollingUpgradeIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String COOKIE = "a secret of this test";
     private static final int INSTANCES = 3;
 
@@ -101,7 +100,7 @@ class RollingUpgradeIT {
     /** Until all instances offer their service and have gone on to order for a while. */
     private void awaitOrders(NodeApplication observer) {
         AtomicInteger orders = new AtomicInteger();
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> {
             instances.forEach(ApplicationProcess::requireAlive);
             return observer.context
                             .getBean(ServiceRegistry.class)
@@ -111,7 +110,7 @@ class RollingUpgradeIT {
         });
         Subscription heard =
                 observer.context.getBean(Gossip.class).subscribe(Orders.NAME, broadcast -> orders.incrementAndGet());
-        await().atMost(PATIENCE).until(() -> orders.get() >= ORDERS);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> orders.get() >= ORDERS);
         heard.close();
     }
 }

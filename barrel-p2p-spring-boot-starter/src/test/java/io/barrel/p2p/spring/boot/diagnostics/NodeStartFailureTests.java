@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.diagnostics;
 
 import static io.barrel.testsupport.FileModes.setMode;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -15,7 +16,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class NodeStartFailureTests {
                 .contains("APPLICATION FAILED TO START")
                 .contains("The P2P node could not start: Cannot bind UDP 127.0.0.1:" + port + ": ")
                 .contains("Stop what uses the port, or set barrel.p2p.listen-port to a free one (0 for any)");
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().startsWith("barrel-p2p-" + port)));
         assertThat(start("barrel.p2p.listen-port=" + port).self().address().port())

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,6 @@ import io.barrel.p2p.wire.AuthFailure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ import org.springframework.boot.WebApplicationType;
 class AdmissionPolicyTests {
 
     private static final String PAGE = "how-to/admission-policy.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void policyIsTheOneThatIsCompiledHere() throws IOException {
@@ -40,9 +39,9 @@ class AdmissionPolicyTests {
                 NodeApplication same = run(directory.resolve("same"), List.of(), property(), to(judge));
                 NodeApplication other =
                         run(directory.resolve("other"), List.of(), "barrel.p2p.metadata.region=us", to(judge))) {
-            await().atMost(PATIENCE).until(() -> judge.sees(same) && same.sees(judge));
+            await().atMost(AWAIT_TIMEOUT).until(() -> judge.sees(same) && same.sees(judge));
             for (NodeApplication end : List.of(judge, other)) {
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(end.events())
                                 .filteredOn(AuthenticationFailed.class::isInstance)
                                 .extracting(event -> ((AuthenticationFailed) event).reason())

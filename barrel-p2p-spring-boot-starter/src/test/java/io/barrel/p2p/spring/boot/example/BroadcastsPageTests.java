@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.barrel.p2p.spring.boot.example.PriceBoard.Price;
 import io.barrel.p2p.spring.boot.messaging.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,8 +25,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Does what docs/how-to/broadcasts.md and members.md say, with the text of the pages themselves. */
 @ExtendWith(OutputCaptureExtension.class)
 class BroadcastsPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void beansAreThoseThatAreCompiledHere() throws IOException {
@@ -46,22 +44,22 @@ class BroadcastsPageTests {
             String leaver;
             try (NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
                 leaver = other.name().value();
-                await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
+                await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
                 Price price = new Price("tea", 250);
 
                 assertThat(other.context.getBean(PriceBoard.class).change(price))
-                        .succeedsWithin(PATIENCE);
+                        .succeedsWithin(AWAIT_TIMEOUT);
 
                 for (NodeApplication node : List.of(one, other)) {
-                    await().atMost(PATIENCE)
+                    await().atMost(AWAIT_TIMEOUT)
                             .untilAsserted(() -> assertThat(node.context
                                             .getBean(PriceBoard.class)
                                             .prices())
                                     .isEqualTo(Map.of("tea", price)));
                 }
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(leaver + " is up, "));
+                await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(leaver + " is up, "));
             }
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(leaver + " left"));
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(leaver + " left"));
 
             board.on(new Lagged("prices", 1));
             assertThat(board.prices()).isEmpty();
@@ -82,7 +80,7 @@ class BroadcastsPageTests {
             transaction.executeWithoutResult(
                     status -> application.context.publishEvent(new PriceChangeRelay.PriceChanged("tea", 250)));
 
-            await().atMost(PATIENCE).until(() -> !board.prices().isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !board.prices().isEmpty());
             assertThat(board.prices()).isEqualTo(Map.of("tea", new Price("tea", 250)));
         }
     }

@@ -1,12 +1,12 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,6 @@ import tools.jackson.databind.JsonNode;
 /** Does what docs/how-to/caches.md says, with the class that it shows. */
 class CachesPageTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.of("how-to/caches.md").blocks("java"))
@@ -38,7 +36,7 @@ class CachesPageTests {
         try (NodeApplication one = start(directory.resolve("one"), List.of(OwnCacheManager.class));
                 NodeApplication other =
                         start(directory.resolve("other"), List.of(), "barrel.p2p.contact-nodes=" + one.contact())) {
-            await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
+            await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
             assertThat(title(one)).isEqualTo("unknown");
             assertThat(one.json("/p2p/caches").path("caches")).singleElement().satisfies(cache -> {
                 assertThat(cache.path("cache").asString()).isEqualTo("articles");
@@ -47,20 +45,20 @@ class CachesPageTests {
 
             other.context.getBean(Articles.class).rename(1, "New");
 
-            await().atMost(PATIENCE).until(() -> entries(one) == 0);
+            await().atMost(AWAIT_TIMEOUT).until(() -> entries(one) == 0);
             title(one);
             other.context.publishEvent(new RenamedArticles.Renamed(1));
-            await().atMost(PATIENCE).until(() -> entries(one) == 0);
+            await().atMost(AWAIT_TIMEOUT).until(() -> entries(one) == 0);
             title(one);
             title(other);
             assertThat(other.send("POST", "/p2p/caches/articles", "{\"key\": \"1\"}")
                             .statusCode())
                     .isEqualTo(200);
-            await().atMost(PATIENCE).until(() -> entries(one) == 0);
+            await().atMost(AWAIT_TIMEOUT).until(() -> entries(one) == 0);
             title(one);
             assertThat(other.send("POST", "/p2p/caches/articles", null).statusCode())
                     .isEqualTo(200);
-            await().atMost(PATIENCE).until(() -> entries(one) == 0);
+            await().atMost(AWAIT_TIMEOUT).until(() -> entries(one) == 0);
             assertThat(other.context.getBean(Audited.class).events)
                     .containsExactly(Map.of("cache", "articles", "key", "1"), Map.of("cache", "articles"));
         }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -76,7 +77,7 @@ class CheckoutTests {
                             .functionCounter()
                             .count())
                     .isOne();
-            await().atMost(Duration.ofSeconds(30))
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> "expired".equals(jdbc.queryForObject("select state from orders", String.class))
                             && jdbc.queryForList("select id from p2p_outbox").isEmpty());
             second.context.getBean(Checkout.class).place("43", Duration.ofDays(1));

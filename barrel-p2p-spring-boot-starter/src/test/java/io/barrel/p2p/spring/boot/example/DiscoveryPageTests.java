@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,6 @@ import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import org.springframework.boot.WebApplicationType;
 class DiscoveryPageTests {
 
     private static final String PAGE = "how-to/discovery.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Map<String, String> TABLE = new ConcurrentHashMap<>();
 
     @Test
@@ -37,10 +36,10 @@ class DiscoveryPageTests {
     void nodesFindEachOtherInTheTableAndTakeThemselvesOutOfIt(@TempDir Path directory) throws IOException {
         try (NodeApplication one = start(directory.resolve("one"));
                 NodeApplication other = start(directory.resolve("other"))) {
-            await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
+            await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
             assertThat(TABLE).containsOnlyKeys(one.name().value(), other.name().value());
         }
-        await().atMost(PATIENCE).until(TABLE::isEmpty);
+        await().atMost(AWAIT_TIMEOUT).until(TABLE::isEmpty);
     }
 
     @Test

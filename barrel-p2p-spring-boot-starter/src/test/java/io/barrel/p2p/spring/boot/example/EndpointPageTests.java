@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,8 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs every command of docs/reference/endpoint.md, in the order of the page, and compares the answer that it shows. */
 class EndpointPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void commandsDoWhatThePageSays(@TempDir Path directory) throws IOException, InterruptedException {
@@ -39,7 +37,7 @@ class EndpointPageTests {
             assertThat(node.info().fingerprint()).isNotEqualTo(old);
 
             shell.run(command.next());
-            await().atMost(PATIENCE).until(() -> node.sees(contact) && contact.sees(node));
+            await().atMost(AWAIT_TIMEOUT).until(() -> node.sees(contact) && contact.sees(node));
 
             assertThat(keys(node.json("/p2p"))).isEqualTo(keys(new JsonMapper().readTree(shown())));
 

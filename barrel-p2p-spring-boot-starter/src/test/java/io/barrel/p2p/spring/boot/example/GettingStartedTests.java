@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,6 @@ import tools.jackson.databind.json.JsonMapper;
 class GettingStartedTests {
 
     private static final String PAGE = "getting-started.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void listenerIsTheOneThatIsCompiledHere() throws IOException {
@@ -50,8 +49,8 @@ class GettingStartedTests {
             String otherName;
             try (NodeApplication other = run(directory, commands.get(3))) {
                 otherName = other.name().value();
-                await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(output)
                                 .contains(other.name() + " is here", one.name() + " is here")
                                 .contains(other.name() + " says hello", one.name() + " says hello"));
@@ -59,11 +58,11 @@ class GettingStartedTests {
                         new JsonMapper().readTree(Page.of(PAGE).blocks("json").get(0));
                 Shell shell = new Shell(directory).host("localhost", one);
                 // The round-trip time is there once it was measured.
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(keys(new JsonMapper().readTree(shell.run(commands.get(4)))))
                                 .isEqualTo(keys(shown)));
             }
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(otherName + " is gone: left"));
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(otherName + " is gone: left"));
         }
     }
 

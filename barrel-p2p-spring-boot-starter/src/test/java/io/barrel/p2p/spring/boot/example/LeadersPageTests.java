@@ -1,12 +1,12 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +17,6 @@ import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/leaders.md and docs/how-to/shards.md say, with the classes that they show. */
 class LeadersPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
@@ -38,18 +36,18 @@ class LeadersPageTests {
                 NodeApplication other =
                         run(beans, directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             List<NodeApplication> nodes = List.of(one, other);
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(nodes)
                             .filteredOn(node -> work(node).feedRuns)
                             .hasSize(1));
-            await().atMost(PATIENCE)
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(nodes)
                             .filteredOn(node -> {
                                 node.context.getBean(StockReport.class).countStock();
                                 return work(node).counted;
                             })
                             .hasSize(1));
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
                 Set<Integer> here = Set.copyOf(work(one).polled);
                 Set<Integer> there = Set.copyOf(work(other).polled);
                 Set<Integer> all = new HashSet<>(here);

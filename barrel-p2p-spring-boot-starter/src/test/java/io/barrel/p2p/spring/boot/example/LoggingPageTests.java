@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,7 +110,7 @@ class LoggingPageTests {
                         directory.resolve("other"),
                         "barrel.p2p.cookie=another",
                         "barrel.p2p.contact-nodes=" + one.contact())) {
-            await().atMost(Duration.ofSeconds(30))
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(output)
                             .contains("\"reason\":\"cookie_mismatch\"")
                             .contains("\"byPeer\":"));

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,8 +16,6 @@ import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/maps.md says, with the class that it shows. */
 class MapsPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
@@ -35,8 +33,8 @@ class MapsPageTests {
                             .getBean(FeatureFlags.class)
                             .turn("beta", true)
                             .toCompletableFuture())
-                    .succeedsWithin(PATIENCE);
-            await().atMost(PATIENCE).until(() -> there.isOn("beta"));
+                    .succeedsWithin(AWAIT_TIMEOUT);
+            await().atMost(AWAIT_TIMEOUT).until(() -> there.isOn("beta"));
         }
     }
 
@@ -69,10 +67,10 @@ class MapsPageTests {
             Limits there = other.context.getBean(Limits.class);
             properties.put("other.limits", "1");
             properties.put("shop.limits.per-order", "20");
-            await().atMost(PATIENCE).until(() -> there.getPerOrder() == 20);
+            await().atMost(AWAIT_TIMEOUT).until(() -> there.getPerOrder() == 20);
             properties.put("shop.limits.per-order", "many");
             properties.put("shop.limits.per-order", "30");
-            await().atMost(PATIENCE).until(() -> there.getPerOrder() == 30);
+            await().atMost(AWAIT_TIMEOUT).until(() -> there.getPerOrder() == 30);
             assertThat(other.context.getEnvironment().getProperty("other.limits"))
                     .isNull();
             assertThat(one.context.getBean(Limits.class).getPerOrder()).isEqualTo(10);

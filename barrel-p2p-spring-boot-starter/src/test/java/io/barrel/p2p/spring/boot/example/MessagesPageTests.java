@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +12,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.example.Warehouse.Goods;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,6 @@ import org.springframework.boot.WebApplicationType;
 class MessagesPageTests {
 
     private static final String PAGE = "how-to/messages.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void beanIsTheOneThatIsCompiledHere() throws IOException {
@@ -34,22 +33,22 @@ class MessagesPageTests {
     void messagesAndRequestsReachTheOtherNodeInTheirOrder(@TempDir Path directory) {
         try (NodeApplication one = run(directory.resolve("one"));
                 NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
-            await().atMost(PATIENCE).until(() -> one.sees(other) && other.sees(one));
+            await().atMost(AWAIT_TIMEOUT).until(() -> one.sees(other) && other.sees(one));
             Warehouse warehouse = one.context.getBean(Warehouse.class);
 
-            assertThat(warehouse.deliver(other.name(), new Goods("tea", 40))).succeedsWithin(PATIENCE);
-            assertThat(warehouse.deliver(other.name(), new Goods("tea", 2))).succeedsWithin(PATIENCE);
-            await().atMost(PATIENCE)
+            assertThat(warehouse.deliver(other.name(), new Goods("tea", 40))).succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(warehouse.deliver(other.name(), new Goods("tea", 2))).succeedsWithin(AWAIT_TIMEOUT);
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(warehouse.ask(other.name(), "tea"))
-                            .succeedsWithin(PATIENCE)
+                            .succeedsWithin(AWAIT_TIMEOUT)
                             .isEqualTo(new Goods("tea", 42)));
             // Asks the members, which a node may know later than its peers.
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(warehouse.whoHas("tea"))
-                            .succeedsWithin(PATIENCE)
+                            .succeedsWithin(AWAIT_TIMEOUT)
                             .isEqualTo(List.of(other.name())));
             assertThat(warehouse.ask(one.name(), "tea"))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(new Goods("tea", 0));
         }
     }
@@ -59,8 +58,8 @@ class MessagesPageTests {
         try (NodeApplication one = run(directory.resolve("one"))) {
             Messaging messaging = one.context.getBean(Messaging.class);
 
-            assertThat(messaging.request(one.name(), "delivery", UTF_8.encode("{not json"), PATIENCE))
-                    .failsWithin(PATIENCE)
+            assertThat(messaging.request(one.name(), "delivery", UTF_8.encode("{not json"), AWAIT_TIMEOUT))
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableOfType(ExecutionException.class)
                     .havingCause()
                     .isInstanceOfSatisfying(

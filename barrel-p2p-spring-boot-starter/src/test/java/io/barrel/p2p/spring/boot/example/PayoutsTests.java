@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -43,8 +44,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** Applications that ask for {@link Guarantee#EXCLUSIVE}. */
 class PayoutsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-
     private final String url = TestDatabase.H2.newDatabase();
 
     @TempDir
@@ -69,7 +68,7 @@ class PayoutsTests {
                 "barrel.p2p.jdbc.enabled=true",
                 "barrel.p2p.shedlock.guarantee=exclusive")) {
             List<String> held = new ArrayList<>();
-            await().atMost(PATIENCE).untilTrue(app.context.getBean(Invoices.class).ran);
+            await().atMost(LONG_AWAIT_TIMEOUT).untilTrue(app.context.getBean(Invoices.class).ran);
             SimpleLock lock = app.context
                     .getBean(LockProvider.class)
                     .lock(new LockConfiguration(Instant.now(), "mail", Duration.ofMinutes(1), Duration.ZERO))

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,6 @@ import org.springframework.cache.annotation.EnableCaching;
 @ExtendWith(OutputCaptureExtension.class)
 class ReadmeTests {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     @Test
     void showsTheClassThatRunsHereAndTheInstallCommandOfGettingStarted() throws IOException {
         Page readme = Page.of("../README.md");
@@ -40,18 +38,18 @@ class ReadmeTests {
     void oneRunOfTheJobEvictsAndBroadcastsOnBothNodes(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication one = start(directory.resolve("one"), "");
                 NodeApplication other = start(directory.resolve("other"), one.contact())) {
-            await().atMost(TIMEOUT)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(output)
                             .contains(one.name() + " joined the cluster", other.name() + " joined the cluster"));
             List<Cache> caches = List.of(prices(one), prices(other));
             caches.forEach(cache -> cache.get("tea", () -> 250));
             assertThat(caches).allMatch(cache -> cache.get("tea") != null);
             Schedules schedules = other.context.getBean(Schedules.class);
-            await().atMost(TIMEOUT).until(() -> !schedules.jobs().isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !schedules.jobs().isEmpty());
 
-            assertThat(schedules.runNow("start-sale")).succeedsWithin(TIMEOUT);
+            assertThat(schedules.runNow("start-sale")).succeedsWithin(AWAIT_TIMEOUT);
 
-            await().atMost(TIMEOUT).untilAsserted(() -> {
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 assertThat(caches).allMatch(cache -> cache.get("tea") == null);
                 assertThat(output.getOut().lines())
                         .filteredOn(line -> line.endsWith("News: The sale has started"))

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,8 +18,6 @@ import org.springframework.boot.WebApplicationType;
 /** Does what docs/how-to/reminders.md says, with the class that it shows. */
 class RemindersPageTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.source("Trials"))
@@ -32,12 +31,12 @@ class RemindersPageTests {
                             .getBean(Trials.class)
                             .begin("42", new Trial("ada@example.org", "pro"), Duration.ofSeconds(1))
                             .toCompletableFuture())
-                    .succeedsWithin(PATIENCE);
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT);
         }
         // The first node has run nothing, for it ended while it waited for others. This one does not wait.
         try (NodeApplication second = run(directory, "barrel.p2p.claim.arrival-timeout=0s")) {
             List<String> mails = second.context.getBean(SentMails.class).mails;
-            await().atMost(PATIENCE).until(() -> !mails.isEmpty());
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !mails.isEmpty());
             assertThat(mails).containsExactly("To ada@example.org: Your trial of pro has ended");
         }
     }

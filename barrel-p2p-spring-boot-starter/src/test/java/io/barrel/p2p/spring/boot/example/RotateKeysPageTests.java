@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 class RotateKeysPageTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @Test
     void commandsDoWhatThePageSays(@TempDir Path directory) throws IOException, InterruptedException {
         Path data = directory.resolve("data");
@@ -34,7 +32,7 @@ class RotateKeysPageTests {
         try (NodeApplication first = start("orders-1", data);
                 NodeApplication second =
                         start("orders-2", directory.resolve("other"), "barrel.p2p.contact-nodes=" + first.contact())) {
-            await().atMost(PATIENCE).until(() -> first.sees(second) && second.sees(first));
+            await().atMost(AWAIT_TIMEOUT).until(() -> first.sees(second) && second.sees(first));
             Shell shell = new Shell(directory).host("orders-1", first).host("orders-2", second);
 
             JsonNode certificate = json(shell.run(command.next()));
@@ -51,7 +49,7 @@ class RotateKeysPageTests {
             assertThat(identity).isEqualTo(first.info().fingerprint()).isNotEqualTo(old);
             shell.run(commands.get(0)); // as the page says, to make them meet at once
             String trust = command.next();
-            await().atMost(PATIENCE).untilAsserted(() -> assertPin(shell.run(trust), identity, "succession"));
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertPin(shell.run(trust), identity, "succession"));
 
             String key = json(shell.run(command.next()))
                     .path("identity")
@@ -114,7 +112,7 @@ class RotateKeysPageTests {
                         .toArray(String[]::new));
         nodes[index] = node;
         if (other != null) {
-            await().atMost(PATIENCE).until(() -> node.sees(other) && other.sees(node));
+            await().atMost(AWAIT_TIMEOUT).until(() -> node.sees(other) && other.sees(node));
             assertThat(other.events()).noneMatch(AuthenticationFailed.class::isInstance);
             assertThat(node.events()).noneMatch(AuthenticationFailed.class::isInstance);
         }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,8 +20,6 @@ import org.springframework.boot.WebApplicationType;
 /** Does what docs/how-to/schedules.md says, with the class that it shows. */
 @Tag("long")
 class SchedulesPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
@@ -35,14 +33,14 @@ class SchedulesPageTests {
         try (NodeApplication one = run(directory.resolve("one"));
                 NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             Schedules schedules = other.context.getBean(Schedules.class);
-            await().atMost(PATIENCE).until(() -> done(one).size() + done(other).size() > 2);
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> done(one).size() + done(other).size() > 2);
             assertThat(schedules.jobs()).extracting(JobStatus::name).containsExactly("invoices", "payments");
             assertThat(schedules.jobs()).extracting(JobStatus::recurrence).contains("cron:0 0 2 * * * Europe/Berlin");
 
             Set<String> stopped = done(one);
             one.context.close();
             int before = done(other).size();
-            await().atMost(PATIENCE).until(() -> done(other).size() > before + 1);
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> done(other).size() > before + 1);
             assertThat(done(other)).noneMatch(stopped::contains);
         }
     }

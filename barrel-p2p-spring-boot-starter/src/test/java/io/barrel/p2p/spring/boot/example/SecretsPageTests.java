@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretsPageTests {
 
     private static final String PAGE = "how-to/secrets.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String OF_THE_UMASK = "";
 
     private static final Map<String, String> MODES = Map.of("rwx------", "0700", "rw-------", "0600");
@@ -49,12 +49,12 @@ class SecretsPageTests {
         Path data = directory.resolve("data");
         try (NodeApplication node = start(data);
                 NodeApplication peer = start(directory.resolve("peer"), "barrel.p2p.contact-nodes=" + node.contact())) {
-            await().atMost(PATIENCE).until(() -> node.sees(peer) && peer.sees(node));
+            await().atMost(AWAIT_TIMEOUT).until(() -> node.sees(peer) && peer.sees(node));
             node.send("POST", "/p2p/rotate/identity", null);
             node.send("POST", "/p2p/rotate/certificate", null);
             node.send("POST", "/p2p/revocations/gone@elsewhere", "{\"reason\":\"a test\"}");
             node.node().schedules().schedule("job", Recurrence.every(Duration.ofHours(1)), occurrence -> {});
-            await().atMost(PATIENCE).until(() -> node.node().store().entries() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> node.node().store().entries() == 1);
 
             for (Path file : finishedFiles(data)) {
                 String name = file.equals(data) ? "." : data.relativize(file).toString();
@@ -73,7 +73,7 @@ class SecretsPageTests {
 
     /** All there are at a moment at which the node writes none: a new file has another name until it is complete. */
     private static List<Path> finishedFiles(Path data) {
-        return await().atMost(PATIENCE)
+        return await().atMost(AWAIT_TIMEOUT)
                 .ignoreExceptions()
                 .until(
                         () -> {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -13,7 +14,6 @@ import io.barrel.p2p.spring.boot.service.P2pClients;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,6 @@ import org.springframework.boot.WebApplicationType;
 class ServicesPageTests {
 
     private static final String PAGE = "how-to/services.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
@@ -42,7 +41,7 @@ class ServicesPageTests {
                         directory.resolve("one"),
                         "barrel.p2p.contact-nodes=" + other.contact())) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
-            await().atMost(PATIENCE).until(() -> services.whereis("pricing").isPresent());
+            await().atMost(AWAIT_TIMEOUT).until(() -> services.whereis("pricing").isPresent());
             PriceCalculator calculator = one.context.getBean(PriceCalculator.class);
 
             assertThat(calculator.cents("tea")).isEqualTo(250);
@@ -50,9 +49,9 @@ class ServicesPageTests {
                     .getBean(P2pClients.class)
                     .client(Pricing.class, "pricing")
                     .change(new Price("tea", 300));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(calculator.cents(List.of("tea", "tea")))
-                            .succeedsWithin(PATIENCE)
+                            .succeedsWithin(AWAIT_TIMEOUT)
                             .isEqualTo(600));
             assertThatExceptionOfType(MessagingException.class)
                     .isThrownBy(() -> calculator.cents("gin"))
@@ -68,11 +67,11 @@ class ServicesPageTests {
                 .toList();
         try (NodeApplication one = run(List.of(PriceList.class), directory.resolve("one"))) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
-            await().atMost(PATIENCE).until(() -> services.whereis("pricing").isPresent());
+            await().atMost(AWAIT_TIMEOUT).until(() -> services.whereis("pricing").isPresent());
 
-            assertThat(services.call("pricing", ByteBuffer.wrap(shown.get(0).getBytes(UTF_8)), PATIENCE)
+            assertThat(services.call("pricing", ByteBuffer.wrap(shown.get(0).getBytes(UTF_8)), AWAIT_TIMEOUT)
                             .thenApply(reply -> UTF_8.decode(reply).toString()))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(shown.get(1));
         }
     }

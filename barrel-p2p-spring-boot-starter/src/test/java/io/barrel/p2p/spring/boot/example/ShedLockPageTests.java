@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(OutputCaptureExtension.class)
 class ShedLockPageTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String SENT = "Sending the digest";
 
     @Test
@@ -46,15 +46,15 @@ class ShedLockPageTests {
                     directory.resolve("running"),
                     "digest.cron=* * * * * *",
                     "barrel.p2p.contact-nodes=" + other.contact())) {
-                await().atMost(PATIENCE).until(() -> sent(output) > 1);
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT).until(() -> sent(output) > 1);
+                await().atMost(AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(other.node().leaders().leader("shedlock:digest"))
                                 .hasValueSatisfying(
                                         leader -> assertThat(leader.node()).isEqualTo(running.name())));
             }
             int before = sent(output);
 
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(AWAIT_TIMEOUT).until(() -> {
                 task.send();
                 return sent(output) > before;
             });

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 class SpringCloudPageTests {
 
     private static final String PAGE = "how-to/spring-cloud.md";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
@@ -60,7 +59,7 @@ class SpringCloudPageTests {
                     "server.servlet.context-path=/shop",
                     "barrel.p2p.cloud.metadata.zone=eu",
                     "barrel.p2p.contact-nodes=" + client.contact())) {
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .until(() -> !discovery.getInstances("orders").isEmpty());
                 ServiceInstance instance = discovery.getInstances("orders").get(0);
 
@@ -73,7 +72,7 @@ class SpringCloudPageTests {
                 RestClient called = client.context.getBean("orders", RestClient.class);
                 assertThat(get(called, "/shop/tea")).isEqualTo("a cup");
                 // Answers 503 while its node learns what the cluster offers.
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .ignoreExceptions()
                         .untilAsserted(() -> assertThat(new JsonMapper()
                                         .readTree(get(called, "/shop/actuator/health"))
@@ -81,7 +80,7 @@ class SpringCloudPageTests {
                                         .asString())
                                 .isEqualTo("UP"));
             }
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> discovery.getInstances("orders").isEmpty());
         }
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,7 +8,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ class StreamsPageTests {
         try (NodeApplication one = start(directory.resolve("one"), database);
                 NodeApplication other =
                         start(directory.resolve("other"), database, "barrel.p2p.contact-nodes=" + one.contact())) {
-            await().atMost(Duration.ofSeconds(30))
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> other.node().roster().member(one.name()).isPresent());
 
             other.context.getBean(Backups.class).fetch(one.name(), copy);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.barrel.p2p.wire.AuthFailure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -21,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs every command of docs/how-to/strict-cluster.md, in the order of the page, against two nodes. */
 @Tag("long")
 class StrictClusterPageTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Page page;
 
@@ -46,7 +44,7 @@ class StrictClusterPageTests {
 
         try (NodeApplication second = start("orders-2", other);
                 NodeApplication first = start("orders-1", one, "barrel.p2p.contact-nodes=" + second.contact())) {
-            await().atMost(PATIENCE).until(() -> first.sees(second) && second.sees(first));
+            await().atMost(AWAIT_TIMEOUT).until(() -> first.sees(second) && second.sees(first));
             Shell shell = new Shell(directory).host("orders-2", second).replace("PUBLIC_KEY", key);
             assertThat(json(shell.run(command.next()), "source")).isEqualTo("operator");
 
@@ -56,16 +54,16 @@ class StrictClusterPageTests {
             assertThat(second.sees(first)).as("a link that is up stays up").isTrue();
 
             assertThat(json(shell.run(command.next()), "effect")).isEqualTo("in_force");
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() ->
                             !second.sees(first) && second.node().connections().isEmpty());
             assertThat(shell.run(command.next())).contains("laptop stolen").contains("\"total\":1");
-            await().atMost(PATIENCE).until(() -> wasRefused(first, AuthFailure.REVOKED));
+            await().atMost(AWAIT_TIMEOUT).until(() -> wasRefused(first, AuthFailure.REVOKED));
 
             shell.run(command.next());
             assertThat(command).isExhausted();
             first.send("POST", "/p2p/membership/join", "{\"contact\":\"" + second.contact() + "\"}");
-            await().atMost(PATIENCE).until(() -> first.sees(second) && second.sees(first));
+            await().atMost(AWAIT_TIMEOUT).until(() -> first.sees(second) && second.sees(first));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -29,8 +29,6 @@ import org.springframework.util.FileSystemUtils;
  * end with {@link #close()}, at the latest with the JVM.
  */
 public abstract class DatabaseServer implements AutoCloseable {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     final Path directory;
     final int port;
@@ -71,7 +69,7 @@ public abstract class DatabaseServer implements AutoCloseable {
     /** Starts the server and waits until it answers. */
     final void serve(List<String> command) {
         ChildProcess serving = launch(command);
-        await().atMost(PATIENCE).until(() -> answers(serving));
+        await().atMost(PROCESS_TIMEOUT).until(() -> answers(serving));
     }
 
     private ChildProcess launch(List<String> command) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,8 +38,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("long")
 class DiscoveryThroughTableTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     private final String url = TestDatabase.H2.newDatabase();
     private final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
 
@@ -69,13 +68,13 @@ class DiscoveryThroughTableTests {
     void nodesMeetAndTheLastOneStartsAgainWithoutWaitingForItsFormerPeers() {
         try (NodeApplication a = start("a");
                 NodeApplication b = start("b")) {
-            await().atMost(PATIENCE).until(() -> a.sees(b) && b.sees(a));
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.sees(b) && b.sees(a));
             assertThat(rows()).containsExactly("a@h", "b@h");
         }
         assertThat(rows()).isEmpty();
 
         try (NodeApplication a = start("a")) {
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> a.context.getBean(Shop.class).runs.get() > 0);
         }
     }
@@ -85,15 +84,15 @@ class DiscoveryThroughTableTests {
     void copyOfTheDatabaseIsAnotherEnvironmentUnlessAMoveIsDeclared(boolean withStore) {
         String store = "barrel.p2p.jdbc.store.enabled=" + withStore;
         try (NodeApplication production = start("a", url, store)) {
-            assertThat(flags(production).put("payments", "live")).succeedsWithin(PATIENCE);
+            assertThat(flags(production).put("payments", "live")).succeedsWithin(AWAIT_TIMEOUT);
             try (NodeApplication staging = start("s", copy(), store)) {
-                assertThat(flags(staging).put("payments", "sandbox")).succeedsWithin(PATIENCE);
+                assertThat(flags(staging).put("payments", "sandbox")).succeedsWithin(AWAIT_TIMEOUT);
                 awaitProblem(staging, "barrel.p2p.jdbc.moved");
             }
             assertThat(flags(production).get("payments")).hasValue("live");
 
             try (NodeApplication moved = start("m", copy(), store, "barrel.p2p.jdbc.moved=true")) {
-                await().atMost(PATIENCE).until(() -> production.sees(moved));
+                await().atMost(AWAIT_TIMEOUT).until(() -> production.sees(moved));
             }
         }
     }
@@ -107,10 +106,10 @@ class DiscoveryThroughTableTests {
             assertThat(laptop.maps()
                             .map("flags", MapFormat.TEXT, MapFormat.TEXT)
                             .put("payments", "sandbox"))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("barrel.p2p.cluster-name");
-            await().atMost(PATIENCE).until(() -> rows().equals(List.of(a.name().value())));
+            await().atMost(AWAIT_TIMEOUT).until(() -> rows().equals(List.of(a.name().value())));
         }
         try (NodeApplication b = start("b")) {
             assertThat(flags(b).get("payments")).isEmpty();
@@ -156,7 +155,7 @@ class DiscoveryThroughTableTests {
     }
 
     private static void awaitProblem(NodeApplication application, String text) {
-        await().atMost(PATIENCE.multipliedBy(2))
+        await().atMost(AWAIT_TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(
                                 application.context.getBean(JdbcDiscovery.class).problems())
                         .singleElement()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -53,8 +54,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** What a {@link JdbcFence} does in any database. */
 abstract class JdbcFenceContract {
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
-
     static final Fence FORMER = new Fence(7, NodeId.of("one@test"));
     static final Fence LATER = new Fence(8, NodeId.of("one@test"));
 
@@ -93,7 +92,7 @@ abstract class JdbcFenceContract {
     @AfterEach
     void endOthers() throws InterruptedException {
         others.shutdownNow();
-        assertThat(others.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(others.awaitTermination(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
     }
 
@@ -237,7 +236,7 @@ abstract class JdbcFenceContract {
 
     private static void meet(CyclicBarrier barrier) {
         try {
-            barrier.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            barrier.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new IllegalStateException(e);
         }
@@ -245,7 +244,7 @@ abstract class JdbcFenceContract {
 
     private static void awaitAll(List<Future<?>> futures) throws Exception {
         for (Future<?> future : futures) {
-            future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            future.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -356,12 +355,12 @@ abstract class JdbcFenceContract {
                     status.setRollbackOnly();
                 }
             }));
-            assertThat(begun.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(begun.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
 
         private void awaitEnd() {
             try {
-                assertThat(end.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(end.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -369,7 +368,7 @@ abstract class JdbcFenceContract {
 
         void commit() throws Exception {
             end.countDown();
-            done.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            done.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
 
         void rollBack() throws Exception {
@@ -382,7 +381,7 @@ abstract class JdbcFenceContract {
     Future<?> waiting(Runnable work) {
         int before = sessionsWaiting();
         Future<?> waiting = others.submit(work);
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> waiting.isDone() || sessionsWaiting() > before);
         assertThat(waiting).isNotDone();
@@ -407,7 +406,7 @@ abstract class JdbcFenceContract {
 
         Future<?> later = waiting(() -> fence.run(LATER, "rollup", writing("later")));
         former.commit();
-        later.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        later.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(written()).containsExactly("former", "later");
         assertRefused(LATER, () -> fence.run(FORMER, "rollup", writing("refused")));
@@ -424,7 +423,7 @@ abstract class JdbcFenceContract {
 
         assertRefused(LATER, () -> {
             try {
-                former.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                former.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException e) {
                 throw e.getCause();
             }
@@ -440,7 +439,7 @@ abstract class JdbcFenceContract {
 
         Future<?> former = waiting(() -> fence.run(FORMER, "rollup", writing("former")));
         later.rollBack();
-        former.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        former.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(written()).containsExactly("former");
     }
@@ -474,7 +473,7 @@ abstract class JdbcFenceContract {
                 () -> fence.run(LATER, "rollup", () -> assertThat(written()).containsExactly("former")));
         former.commit();
 
-        assertThat(later).succeedsWithin(PATIENCE);
+        assertThat(later).succeedsWithin(AWAIT_TIMEOUT);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -117,14 +118,14 @@ class JdbcFenceH2Tests extends JdbcFenceContract {
 
             assertThatExceptionOfType(StaleFenceException.class).isThrownBy(() -> fence.run(first, "rollup", () -> {}));
 
-            assertThat(first.lost()).succeedsWithin(PATIENCE).isEqualTo(LossReason.OUTBID);
+            assertThat(first.lost()).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(LossReason.OUTBID);
             assertThat(fence.<String>call(next(candidacy), "rollup", () -> "done"))
                     .isEqualTo("done");
         }
     }
 
     private static Leadership next(Candidacy candidacy) {
-        return await().atMost(PATIENCE)
+        return await().atMost(AWAIT_TIMEOUT)
                 .until(candidacy::leadership, Optional::isPresent)
                 .orElseThrow();
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -52,7 +53,7 @@ class JdbcFenceMySqlIT {
             int committed = 0;
             for (Future<?> transaction : following) {
                 try {
-                    transaction.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                    transaction.get(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                     committed++;
                 } catch (ExecutionException e) {
                     assertThat(e).hasCauseInstanceOf(ConcurrencyFailureException.class);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -150,7 +151,7 @@ class JdbcFencePostgresIT extends JdbcFenceContract {
                     // Of this transaction only: the other one may be stalled, too.
                     jdbc.execute("set local idle_in_transaction_session_timeout = '500ms'");
                     assertThat(CompletableFuture.runAsync(() -> fence.run(new Fence(2, node), "rollup", () -> {})))
-                            .succeedsWithin(PATIENCE);
+                            .succeedsWithin(AWAIT_TIMEOUT);
                 }));
     }
 }

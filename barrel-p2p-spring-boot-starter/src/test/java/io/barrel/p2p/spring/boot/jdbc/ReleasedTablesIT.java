@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -54,8 +55,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedTablesIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** The time of the node and the database. No tombstone, job or run record has expired by then. */
     private static final Instant NEXT_DAY = Instant.parse("2026-12-29T00:00:00Z");
@@ -132,7 +131,7 @@ class ReleasedTablesIT {
                 "barrel.p2p.discovery.backends=static",
                 "barrel.p2p.jdbc.enabled=true");
         reminders = shop.context.getBean(P2pReminders.class);
-        assertThat(shop.node().synchronization().whenSynchronized()).succeedsWithin(PATIENCE);
+        assertThat(shop.node().synchronization().whenSynchronized()).succeedsWithin(LONG_AWAIT_TIMEOUT);
     }
 
     @Test
@@ -156,10 +155,10 @@ class ReleasedTablesIT {
 
     @Test
     void remindersComeFromTheStoreAndTheOutbox() {
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> jdbc.queryForList("select id from p2p_outbox").isEmpty());
 
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(reminders.list("trial-ends"))
                         .map(trial -> trial.name() + " " + trial.next().orElseThrow() + " "
                                 + reminders.payload(trial, Trial.class).plan())
@@ -176,7 +175,7 @@ class ReleasedTablesIT {
 
     @Test
     void jobStaysPausedAndKeepsItsRun() {
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(shop.node().schedules().jobs())
                         .singleElement()
                         .satisfies(job -> {
@@ -191,10 +190,10 @@ class ReleasedTablesIT {
     void recordedRunIsSkipped() {
         Reminder due = Reminder.at(Instant.parse("2026-12-28T00:00:00Z"));
 
-        assertThat(reminders.schedule("refunds", "order-1", due, 500)).succeedsWithin(PATIENCE);
-        assertThat(reminders.schedule("refunds", "order-2", due, 500)).succeedsWithin(PATIENCE);
+        assertThat(reminders.schedule("refunds", "order-1", due, 500)).succeedsWithin(LONG_AWAIT_TIMEOUT);
+        assertThat(reminders.schedule("refunds", "order-2", due, 500)).succeedsWithin(LONG_AWAIT_TIMEOUT);
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(shop.json("/p2p/database").at("/exactlyOnce/duplicates").asInt())
                     .isOne();
             assertThat(shop.context.getBean(Accounting.class).refunds).containsExactly("order-2 500");
@@ -206,7 +205,7 @@ class ReleasedTablesIT {
         CandidacyOptions exclusive =
                 CandidacyOptions.builder().guarantee(Guarantee.EXCLUSIVE).build();
         try (Candidacy candidacy = shop.node().leaders().campaign("payouts", exclusive)) {
-            Leadership leadership = await().atMost(PATIENCE)
+            Leadership leadership = await().atMost(LONG_AWAIT_TIMEOUT)
                     .until(candidacy::leadership, Optional::isPresent)
                     .orElseThrow();
 

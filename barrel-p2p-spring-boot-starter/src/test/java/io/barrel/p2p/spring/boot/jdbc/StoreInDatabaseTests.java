@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +17,6 @@ import io.barrel.p2p.store.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 class StoreInDatabaseTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int POOL_SIZE = 4;
 
     private final String url = TestDatabase.H2.newDatabase();
@@ -84,8 +83,8 @@ class StoreInDatabaseTests {
     @Test
     void runnerOfANodeWithAnEmptyDiskHasTheMapsAndTheEndpointShowsThem() throws Exception {
         try (NodeApplication first = start(WebApplicationType.NONE, "first")) {
-            assertThat(prices(first).putAll(Map.of("tea", "3", "milk", "1"))).succeedsWithin(PATIENCE);
-            assertThat(prices(first).remove("milk")).succeedsWithin(PATIENCE);
+            assertThat(prices(first).putAll(Map.of("tea", "3", "milk", "1"))).succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(prices(first).remove("milk")).succeedsWithin(AWAIT_TIMEOUT);
         }
 
         try (NodeApplication next = start(WebApplicationType.SERVLET, "next")) {
@@ -99,7 +98,7 @@ class StoreInDatabaseTests {
             JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
             jdbc.execute("alter table p2p_entry rename to away");
             assertThat(prices(next).put("tea", "4"))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOf(StoreException.class)
@@ -113,7 +112,7 @@ class StoreInDatabaseTests {
                     .contains("database_failing store");
 
             jdbc.execute("alter table away rename to p2p_entry");
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> next.json("/p2p/database").at("/store/pending").asInt(-1) == 0);
         }
     }
@@ -128,7 +127,7 @@ class StoreInDatabaseTests {
                 assertThat(Set.of(first, second, third)).hasSize(POOL_SIZE - 1);
                 assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isEqualTo(POOL_SIZE);
 
-                assertThat(prices(node).put("tea", "3")).succeedsWithin(PATIENCE);
+                assertThat(prices(node).put("tea", "3")).succeedsWithin(AWAIT_TIMEOUT);
             }
         }
     }
@@ -157,7 +156,7 @@ class StoreInDatabaseTests {
     void waitingWritesFailAndFreeThePoolIfTheKeptConnectionBreaks() throws SQLException {
         try (NodeApplication node = start(WebApplicationType.NONE, "node")) {
             HikariDataSource pool = node.context.getBean(HikariDataSource.class);
-            assertThat(prices(node).put("tea", "2")).succeedsWithin(PATIENCE);
+            assertThat(prices(node).put("tea", "2")).succeedsWithin(AWAIT_TIMEOUT);
             JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
             // The pool shrinks, so it does not replace the connection that the store gives back.
             pool.setMaximumPoolSize(1);
@@ -168,14 +167,14 @@ class StoreInDatabaseTests {
                         "select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
 
                 assertThat(prices(node).put("tea", "3"))
-                        .failsWithin(PATIENCE)
+                        .failsWithin(AWAIT_TIMEOUT)
                         .withThrowableThat()
                         .withMessageContaining("the pool has given no other");
             }
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(
-                            () -> assertThat(prices(node).put("tea", "4")).succeedsWithin(PATIENCE));
+                            () -> assertThat(prices(node).put("tea", "4")).succeedsWithin(AWAIT_TIMEOUT));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +17,6 @@ import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +40,6 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
 class LeaderOnlyTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final MockNode mock = new MockNode();
     private final FakeElections elections = new FakeElections();
@@ -101,7 +99,7 @@ class LeaderOnlyTests {
             });
             assertThat(work.begun().await(20, TimeUnit.SECONDS)).isTrue();
             elections.lose("long");
-            assertThat(interrupted).succeedsWithin(PATIENCE).isEqualTo(false);
+            assertThat(interrupted).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(false);
             assertThat(work.interrupted()).isTrue();
         });
     }
@@ -122,7 +120,7 @@ class LeaderOnlyTests {
             verify(transactions).getTransaction(any());
             context.publishEvent("somebody");
             combined.async().toCompletableFuture().join();
-            await().atMost(PATIENCE).until(() -> combined.ran().contains("scheduled"));
+            await().atMost(AWAIT_TIMEOUT).until(() -> combined.ran().contains("scheduled"));
             assertThat(combined.ran())
                     .contains("transactional", "somebody", "async")
                     .doesNotContain("nobody");
@@ -137,15 +135,15 @@ class LeaderOnlyTests {
             LeaderOnlyExecutor work = context.getBean(LeaderOnlyExecutor.class);
             CountDownLatch go = new CountDownLatch(1);
             CompletableFuture<Void> running = CompletableFuture.runAsync(() -> reports.run(go));
-            await().atMost(PATIENCE).until(() -> !reports.ran().isEmpty());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !reports.ran().isEmpty());
 
             CompletionStage<Void> finished = work.finish();
             assertThat(finished.toCompletableFuture()).isNotDone();
             reports.write();
             assertThat(reports.ran()).hasSize(1);
             go.countDown();
-            assertThat(running).succeedsWithin(PATIENCE);
-            assertThat(finished).succeedsWithin(PATIENCE);
+            assertThat(running).succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(finished).succeedsWithin(AWAIT_TIMEOUT);
             assertThat(reports.ran()).as("what it calls itself").hasSize(2);
 
             context.getSourceApplicationContext().stop();

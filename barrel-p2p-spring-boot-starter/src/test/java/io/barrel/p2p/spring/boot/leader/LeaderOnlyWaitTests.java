@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,7 +37,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 class LeaderOnlyWaitTests {
 
     private static final String ELECTION = "chores";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration BOUND = Duration.ofSeconds(30);
 
     private final InMemoryCluster cluster = TestCluster.builder(3).seed(1).inMemory();
@@ -80,7 +80,7 @@ class LeaderOnlyWaitTests {
     private static Thread begin(Runnable call) {
         Thread thread = new Thread(call);
         thread.start();
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> thread.getState() == Thread.State.TIMED_WAITING || !thread.isAlive());
         return thread;
@@ -145,7 +145,7 @@ class LeaderOnlyWaitTests {
             cluster.await(
                     () -> leaders(next).leader(ELECTION).isEmpty()
                             && leaders(other).leader(ELECTION).isEmpty(),
-                    PATIENCE);
+                    AWAIT_TIMEOUT);
 
             nodes.get(next).once();
             nodes.get(other).once();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.map.MapFormat;
@@ -7,7 +8,6 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,6 @@ import org.springframework.core.ParameterizedTypeReference;
 
 /** Maps of a real node with their types, and how an operator changes them. */
 class MapContributorTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private record Price(int cents, String currency) {}
 
@@ -63,9 +61,9 @@ class MapContributorTests {
                 "barrel.p2p.map.maps.shop.small:1.time-to-live=1h")) {
             ReplicatedMap<String, String> small =
                     node.context.getBean(P2pMaps.class).map("shop.small:1", String.class, String.class);
-            assertThat(small.put("a", "1").toCompletableFuture()).succeedsWithin(PATIENCE);
+            assertThat(small.put("a", "1").toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
             assertThat(small.put("b", "1").toCompletableFuture())
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("max-entries");
             assertThat(node.node()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -13,7 +14,6 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,6 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(OutputCaptureExtension.class)
 class P2pMapsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String SECRET = "hunter2";
     private static final List<String> TEXTS =
             List.of("dark", "12345", "1.10", "1.1", "true", "null", "{\"a\":1}", "[x", "\"q\"", "a\\b\n", " ");
@@ -128,7 +127,7 @@ class P2pMapsTests {
     }
 
     private static void done(CompletionStage<Void> change) {
-        assertThat(change.toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(change.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
     }
 
     private static ReplicatedMap<String, String> raw(String name) {

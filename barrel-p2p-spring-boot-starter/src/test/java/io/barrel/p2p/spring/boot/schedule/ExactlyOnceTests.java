@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,8 +44,6 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExactlyOnceTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final String url = TestDatabase.H2.newDatabase();
     private final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
@@ -167,7 +166,7 @@ class ExactlyOnceTests {
 
     @Test
     void tickThatRunsOnBothSidesHasOneEffect() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> left.node().schedules().jobs().stream()
                         .flatMap(job -> job.lastRuns().stream())
                         .anyMatch(run -> right.node().schedules().jobs().stream()
@@ -187,13 +186,13 @@ class ExactlyOnceTests {
         assertThat(effects("order")).containsExactly("a");
 
         schedule(left, "plain", "order", reminder.payload(new byte[] {'b'}));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(effects("order")).containsExactly("a", "b"));
     }
 
     private static void fire(NodeApplication node, Reminder reminder) {
         schedule(node, "plain", "order", reminder);
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(node.node().reminders().status("plain").lastRuns())
                                 .singleElement()
@@ -206,13 +205,13 @@ class ExactlyOnceTests {
         Reminders reminders = left.node().reminders();
         schedule(left, "extra", "rare", Reminder.every(Duration.ofDays(3_650)));
         for (int runs : List.of(1, 2)) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(schedules.runNow("rare")).succeedsWithin(PATIENCE));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
+                    .untilAsserted(() -> assertThat(schedules.runNow("rare")).succeedsWithin(AWAIT_TIMEOUT));
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(reminders.fireNow("extra", "rare"))
-                            .succeedsWithin(PATIENCE)
+                            .succeedsWithin(AWAIT_TIMEOUT)
                             .isEqualTo(true));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> reminders.status("extra").lastRuns().size() == runs
                             && effects("rare").size() == runs);
         }
@@ -225,7 +224,7 @@ class ExactlyOnceTests {
         List<String> ways = List.of("checked", "own-duplicate", "rollback-only", "interrupted", "swallowed-timeout");
         ways.forEach(way -> schedule(left, "failing", way, Reminder.in(Duration.ZERO)));
 
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(ways)
                         .allSatisfy(way -> assertThat(effects(way)).as(way).containsExactly("retry")));
     }
@@ -234,12 +233,12 @@ class ExactlyOnceTests {
     void transactionalMethodJoinsWithItsIsolationAndTimeout() {
         schedule(left, "declared", "once", Reminder.in(Duration.ZERO));
 
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(effects("declared")).containsExactly("true true"));
     }
 
     private static void schedule(NodeApplication node, String topic, String name, Reminder reminder) {
-        assertThat(node.node().reminders().schedule(topic, name, reminder)).succeedsWithin(PATIENCE);
+        assertThat(node.node().reminders().schedule(topic, name, reminder)).succeedsWithin(AWAIT_TIMEOUT);
     }
 
     private static double duplicates(NodeApplication node) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Reminder;
@@ -14,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator can do with the reminders of a real node. */
 class ReminderContributorTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     private static HttpResponse<String> post(NodeApplication node, String topic, String reminder, String change) {
         String json = "{\"reminder\": \"" + reminder + "\", \"change\": \"" + change + "\"}";
         return node.send("POST", "/p2p/reminders/" + topic, json);
@@ -28,7 +27,7 @@ class ReminderContributorTests {
             assertThat(reminders
                             .schedule("trial-ends", "a", Reminder.in(Duration.ofDays(1)))
                             .toCompletableFuture())
-                    .succeedsWithin(PATIENCE);
+                    .succeedsWithin(AWAIT_TIMEOUT);
 
             assertThat(post(node, "trial-ends", "a", "now").statusCode()).isEqualTo(200);
             assertThat(post(node, "trial-ends", "a", "cancel").body()).contains("cancelled");

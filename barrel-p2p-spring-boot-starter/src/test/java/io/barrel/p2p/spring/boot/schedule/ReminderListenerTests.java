@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -33,8 +34,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 /** Methods that handle reminders. */
 class ReminderListenerTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-
     record TrialEnds(String user, int days) {}
 
     static class Trials {
@@ -62,8 +61,8 @@ class ReminderListenerTests {
             assertThat(reminders
                             .schedule("trial-ends", "b", Reminder.every(nightly), new TrialEnds("bob", 1))
                             .toCompletableFuture())
-                    .succeedsWithin(PATIENCE);
-            await().atMost(PATIENCE)
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT);
+            await().atMost(LONG_AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(trials.ended).isEqualTo(Map.of("a", new TrialEnds("alice", 14))));
             assertThat(node.json("/p2p/reminders/trial-ends").toString())
                     .contains("cron:0 0 2 * * * Europe/Berlin")

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -165,7 +166,7 @@ class RemindersInOutboxTests {
 
     /** Lets virtual time pass, and real time for the threads of the relays. */
     private void until(Callable<Boolean> condition) {
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> {

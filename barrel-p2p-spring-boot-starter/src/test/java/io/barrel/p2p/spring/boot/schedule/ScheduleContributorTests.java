@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,8 +21,6 @@ import org.springframework.context.event.EventListener;
 
 /** What an operator can do with runs that hang, on a real node. */
 class ScheduleContributorTests {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     static class Hanging {
 
@@ -55,7 +54,7 @@ class ScheduleContributorTests {
     }
 
     private static void awaitJson(NodeApplication node, String path, String part) {
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(node.json(path).toString()).contains(part));
     }
 
@@ -72,7 +71,7 @@ class ScheduleContributorTests {
                 assertThat(reminders
                                 .schedule(topic, "a", Reminder.in(Duration.ZERO).attempts(1), "")
                                 .toCompletableFuture())
-                        .succeedsWithin(PATIENCE);
+                        .succeedsWithin(LONG_AWAIT_TIMEOUT);
             }
             awaitJson(node, "/p2p/schedules", "\"next\"");
 

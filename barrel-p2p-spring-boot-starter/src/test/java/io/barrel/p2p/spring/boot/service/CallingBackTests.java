@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +14,6 @@ import io.barrel.p2p.wire.NodeId;
 import io.micrometer.context.ContextExecutorService;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -35,8 +35,6 @@ import org.springframework.boot.WebApplicationType;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CallingBackTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @SuppressWarnings("NullAway.Init")
     private NodeApplication ping;
 
@@ -47,7 +45,7 @@ class CallingBackTests {
     void start(@TempDir Path directory) {
         ping = start(directory, "ping", "pong");
         pong = start(directory, "pong", "ping", "barrel.p2p.contact-nodes=" + ping.contact());
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> Stream.of(ping, pong)
                         .map(app -> app.context.getBean(ServiceRegistry.class))
                         .allMatch(services -> services.services().containsAll(List.of("ping", "pong"))));
@@ -93,7 +91,7 @@ class CallingBackTests {
     @Test
     void handlerIsAskedBackWhileItAnswers() {
         assertThat(ping.context.getBean(P2pTemplate.class).request(pong.name(), "rally", 9, Integer.class))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(AWAIT_TIMEOUT)
                 .isEqualTo(9);
     }
 
@@ -105,7 +103,7 @@ class CallingBackTests {
                 .toList();
 
         for (int i = 0; i < rallies.size(); i++) {
-            assertThat(rallies.get(i)).succeedsWithin(PATIENCE).isEqualTo(i % 7);
+            assertThat(rallies.get(i)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(i % 7);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +19,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -46,8 +46,6 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(OutputCaptureExtension.class)
 class DeclaredExceptionTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @SuppressWarnings("NullAway.Init")
     private NodeApplication offering;
 
@@ -67,7 +65,7 @@ class DeclaredExceptionTests {
                 directory.resolve("calling"),
                 "barrel.p2p.contact-nodes=" + offering.contact(),
                 "spring.jackson.property-naming-strategy=SNAKE_CASE");
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> !calling.context
                         .getBean(ServiceRegistry.class)
                         .lookup("shop")
@@ -138,7 +136,7 @@ class DeclaredExceptionTests {
     void declaredExceptionIsCaughtAsItself(Failure failure) throws Exception {
         assertThatThrownBy(() -> shop.sell(failure)).satisfies(caught -> assertIsThrown(failure, caught));
         assertThat(shop.sellLater(failure))
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .satisfies(caught -> assertIsThrown(failure, caught.getCause()));
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -14,7 +15,6 @@ import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +35,6 @@ import org.springframework.context.SmartLifecycle;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TwoNodesServiceTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @SuppressWarnings("NullAway.Init")
     private NodeApplication offering;
 
@@ -50,7 +48,7 @@ class TwoNodesServiceTests {
     void start(@TempDir Path directory) {
         offering = run(List.of(Shelves.class), directory.resolve("offering"));
         calling = run(List.of(), directory.resolve("calling"), "barrel.p2p.contact-nodes=" + offering.contact());
-        await().atMost(PATIENCE).until(() -> registry().whereis("shop").isPresent());
+        await().atMost(AWAIT_TIMEOUT).until(() -> registry().whereis("shop").isPresent());
         shop = calling.context.getBean(P2pClients.class).client(Shop.class, "shop");
     }
 
@@ -94,7 +92,7 @@ class TwoNodesServiceTests {
 
         shop.put(new Item("milk", 80));
 
-        assertThat(awaited).succeedsWithin(PATIENCE).isEqualTo(new Item("milk", 80));
+        assertThat(awaited).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(new Item("milk", 80));
     }
 
     @Test
@@ -127,8 +125,8 @@ class TwoNodesServiceTests {
             {"method":"put","arguments":[7]}     | argument 1 of put is not a
             """)
     void callThatCannotBeReadIsARemoteErrorThatSaysWhy(String payload, String reason) {
-        assertThat(registry().call("shop", UTF_8.encode(payload), PATIENCE))
-                .failsWithin(PATIENCE)
+        assertThat(registry().call("shop", UTF_8.encode(payload), AWAIT_TIMEOUT))
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .havingCause()
                 .isInstanceOfSatisfying(RemoteErrorException.class, failure -> {
@@ -149,18 +147,18 @@ class TwoNodesServiceTests {
     void applicationThatStopsWithdrawsItsServiceAndFinishesCallsThatHaveBegun(@TempDir Path directory) {
         Ringing desk = calling.context
                 .getBean(P2pClients.class)
-                .client(Ringing.class, "desk", PATIENCE.multipliedBy(2), InstanceChoice.roundRobin());
+                .client(Ringing.class, "desk", AWAIT_TIMEOUT.multipliedBy(2), InstanceChoice.roundRobin());
         CompletableFuture<Boolean> ringing;
         try (NodeApplication stopping = run(
                 List.of(Desk.class), directory.resolve("stopping"), "barrel.p2p.contact-nodes=" + offering.contact())) {
-            await().atMost(PATIENCE).until(() -> registry().whereis("desk").isPresent());
+            await().atMost(AWAIT_TIMEOUT).until(() -> registry().whereis("desk").isPresent());
             ringing = desk.ring();
-            await().atMost(PATIENCE).until(() -> stopping.context.getBean(Desk.class).begun);
+            await().atMost(AWAIT_TIMEOUT).until(() -> stopping.context.getBean(Desk.class).begun);
             assertThat(ringing).isNotDone();
         }
 
-        assertThat(ringing).succeedsWithin(PATIENCE).isEqualTo(false);
-        await().atMost(PATIENCE).until(() -> registry().whereis("desk").isEmpty());
+        assertThat(ringing).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(false);
+        await().atMost(AWAIT_TIMEOUT).until(() -> registry().whereis("desk").isEmpty());
     }
 
     record Item(String name, int cents) {}

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,7 +34,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 /** Locks while an application starts, runs and stops, with a real node. */
 class LocksInApplicationTests {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     private ApplicationContextRunner runner = new ApplicationContextRunner();
@@ -76,7 +76,7 @@ class LocksInApplicationTests {
         Early(LockProvider provider) {
             Thread thread = new Thread(() -> lock.complete(lock(provider, "early")));
             thread.start();
-            await().atMost(PATIENCE).until(() -> lock.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> lock.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
         }
     }
 
@@ -90,7 +90,7 @@ class LocksInApplicationTests {
 
             CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close, NEW_THREAD);
 
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> {
                 Optional<SimpleLock> other = lock(provider, "other");
                 other.ifPresent(SimpleLock::unlock);
                 return other.isEmpty();
@@ -99,7 +99,7 @@ class LocksInApplicationTests {
             Thread.currentThread().interrupt();
             lock.unlock();
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(closed).succeedsWithin(PATIENCE);
+            assertThat(closed).succeedsWithin(LONG_AWAIT_TIMEOUT);
         });
     }
 
@@ -140,8 +140,8 @@ class LocksInApplicationTests {
     @Test
     void callsOfTheSchedulerAreRecognizedAlsoWithAsync() {
         runner.withUserConfiguration(Scheduling.class).run(context -> {
-            assertThat(Tasks.PLAIN).succeedsWithin(PATIENCE).isEqualTo("LocksInApplicationTests$Tasks.plain");
-            assertThat(Tasks.ASYNC).succeedsWithin(PATIENCE).isEqualTo(true);
+            assertThat(Tasks.PLAIN).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo("LocksInApplicationTests$Tasks.plain");
+            assertThat(Tasks.ASYNC).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(true);
             assertThat(ScheduledLocks.of(context.getBeanFactory())).containsExactlyInAnyOrder("plain", "async");
             assertThat(CallStack.current().scheduledTask()).isNull();
         });

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ class ShedLockComparison {
 
     private static final Path DIRECTORY = Path.of("target", "shedlock").toAbsolutePath();
     private static final int INSTANCES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The time that each instance has in the rolling update, so that it takes as long with both providers. */
     private static final Duration STEP = Duration.ofSeconds(30);
@@ -134,7 +134,7 @@ class ShedLockComparison {
     }
 
     private static long until(long time) {
-        await().atMost(PATIENCE).until(() -> System.currentTimeMillis() >= time);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> System.currentTimeMillis() >= time);
         return time;
     }
 
@@ -155,6 +155,6 @@ class ShedLockComparison {
                         "--barrel.p2p.discovery.dir=" + directory.resolve("discovery"))
                 .directory(directory)
                 .start(directory.resolve(node + ".log")));
-        await().atMost(PATIENCE).until(() -> new TaskRecord(directory.resolve(FiveTasks.RECORD)).isReady(node));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> new TaskRecord(directory.resolve(FiveTasks.RECORD)).isReady(node));
     }
 }

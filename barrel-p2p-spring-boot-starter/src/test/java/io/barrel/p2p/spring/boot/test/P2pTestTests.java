@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.test;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.BarrelP2p;
@@ -8,7 +9,6 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.test.P2pTest;
 import io.barrel.p2p.test.QuicCluster;
 import io.barrel.p2p.test.TestNode;
-import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,6 @@ import org.springframework.context.annotation.Configuration;
 @P2pTest
 class P2pTestTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @Autowired
     private QuicCluster cluster;
 
@@ -48,7 +46,7 @@ class P2pTestTests {
         TestNode peer = cluster.add();
         cluster.awaitConnected();
         cluster.partition(peer);
-        cluster.await(() -> node.roster().count(MemberStatus.ALIVE) == 1, PATIENCE);
+        cluster.await(() -> node.roster().count(MemberStatus.ALIVE) == 1, AWAIT_TIMEOUT);
         cluster.crash(cluster.node(0));
     }
 
@@ -57,7 +55,7 @@ class P2pTestTests {
         cluster.add();
         cluster.add();
 
-        cluster.await(() -> node.roster().count(MemberStatus.ALIVE) == 3, PATIENCE);
+        cluster.await(() -> node.roster().count(MemberStatus.ALIVE) == 3, AWAIT_TIMEOUT);
 
         assertThat(config.clusterName()).isEqualTo("orders");
     }

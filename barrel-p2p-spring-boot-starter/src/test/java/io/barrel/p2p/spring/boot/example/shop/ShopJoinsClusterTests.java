@@ -1,11 +1,12 @@
 package io.barrel.p2p.spring.boot.example.shop;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails;
 import io.barrel.p2p.test.QuicCluster;
 import io.barrel.p2p.test.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,14 +23,13 @@ import org.springframework.test.context.DynamicPropertySource;
 class ShopJoinsClusterTests {
 
     private static final QuicCluster CLUSTER = TestCluster.quic(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
     static Path data;
 
     @Test
     void shopBecomesAMemberOfTheCluster(@Autowired BarrelP2p shop) {
-        CLUSTER.await(() -> shop.membership().views().active().size() == 2, PATIENCE);
+        CLUSTER.await(() -> shop.membership().views().active().size() == 2, AWAIT_TIMEOUT);
     }
 
     @DynamicPropertySource

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +36,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RunRecordsContract {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
     private static final Occurrence TICK = Occurrence.of("report", NOON);
@@ -168,7 +168,7 @@ abstract class RunRecordsContract {
             manager.rollback(first);
         }
 
-        assertThat(second).succeedsWithin(PATIENCE).isEqualTo(!commits);
+        assertThat(second).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(!commits);
     }
 
     @Test
@@ -179,13 +179,13 @@ abstract class RunRecordsContract {
         TransactionStatus first = begin(in(scope).prepare(TICK));
         try {
             assertThat(otherNode.submit(() -> run(in(Scope.of("orders", "b")), TICK)))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(true);
             assertThat(otherNode.submit(() -> new RunTable(database, DAY, DAY).deleteExpired()))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(1);
             assertThat(otherNode.submit(() -> run(impatient, TICK)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("may have an open transaction");
         } finally {
@@ -206,7 +206,7 @@ abstract class RunRecordsContract {
                 // What they do to the victim of a deadlock.
                 database.transactional().execute("rollback");
                 assertThat(otherNode.submit(() -> run(records, TICK)))
-                        .succeedsWithin(PATIENCE)
+                        .succeedsWithin(AWAIT_TIMEOUT)
                         .isEqualTo(true);
             }
             assertThatIllegalStateException().isThrownBy(entry::finish).withMessageContaining("was aborted");
@@ -231,7 +231,7 @@ abstract class RunRecordsContract {
 
         pruner.start();
         try {
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(occurrences()).containsExactlyInAnyOrder("t/kept@" + NOON, "t/foreign@" + NOON));
         } finally {

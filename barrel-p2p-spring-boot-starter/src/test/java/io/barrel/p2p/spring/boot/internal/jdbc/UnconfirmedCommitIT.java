@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,8 +17,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** A primary whose synchronous standby is gone: commits are visible there, and would be lost in a failover. */
 class UnconfirmedCommitIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private static Database withTables(String url) {
         Database database = new Database(new DriverManagerDataSource(url), () -> "shop");
         List.of("p2p_entry", "p2p_lease").forEach(new Schema(database)::create);
@@ -30,7 +29,7 @@ class UnconfirmedCommitIT {
         JdbcSharedStore store = new JdbcSharedStore(database);
         for (int attempt = 0; attempt < 2; attempt++) {
             CompletableFuture<Void> write = CompletableFuture.runAsync(() -> DatabaseContract.write(store));
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> {
                 operator.queryForList(waiting, Long.class).forEach(id -> operator.execute(cancel.formatted(id)));
                 return write.isDone();
             });

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.lifecycle;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,6 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pHealthContributorAutoConfiguration;
 import io.barrel.p2p.spring.boot.health.P2pAvailabilityAutoConfiguration;
 import io.barrel.p2p.store.SyncState;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +40,6 @@ import org.springframework.context.event.EventListener;
 class RefusedNodeTests {
 
     private static final JoinAttempts REFUSED = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"));
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final MockNode mock = new MockNode();
 
@@ -84,12 +83,12 @@ class RefusedNodeTests {
                     .containsExactly("ACCEPTING_TRAFFIC REFUSING_TRAFFIC", "REFUSING_TRAFFIC REFUSING_TRAFFIC");
             assertThat(context.getBean(Readiness.class).isAccepting()).isFalse();
             assertThat(health(context)).isEqualTo(Status.OUT_OF_SERVICE);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(output).contains("does not become ready", "it has another cookie"));
 
             accept();
 
-            await().atMost(PATIENCE).until(availability::getReadinessState, ReadinessState.ACCEPTING_TRAFFIC::equals);
+            await().atMost(AWAIT_TIMEOUT).until(availability::getReadinessState, ReadinessState.ACCEPTING_TRAFFIC::equals);
             assertThat(context.getBean(Readiness.class).isAccepting()).isTrue();
             assertThat(health(context)).isEqualTo(Status.UP);
         }
@@ -104,7 +103,7 @@ class RefusedNodeTests {
 
             accept();
 
-            await().atMost(PATIENCE).until(() -> !readiness.isHeld());
+            await().atMost(AWAIT_TIMEOUT).until(() -> !readiness.isHeld());
             assertThat(readiness.isAccepting()).isFalse();
         }
     }

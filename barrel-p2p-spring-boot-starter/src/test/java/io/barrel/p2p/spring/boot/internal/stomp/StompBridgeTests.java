@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
-import static io.barrel.p2p.spring.boot.internal.stomp.Tab.PATIENCE;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -99,7 +99,7 @@ class StompBridgeTests {
         Tab there = open(second, "ada");
         Tab benHere = open(first, "ben");
         Tab benThere = open(second, "ben");
-        await().atMost(PATIENCE).until(() -> users(first).hasRemoteSession(benThere.session));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> users(first).hasRemoteSession(benThere.session));
         SimpMessagingTemplate template = template(first);
 
         template.convertAndSendToUser("ada", "/queue/inbox", "here", inSession(here.session));
@@ -158,7 +158,7 @@ class StompBridgeTests {
 
         second.context.restart();
 
-        await().atMost(PATIENCE).until(() -> users(second).getUser("ada") != null);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> users(second).getUser("ada") != null);
         Tab there = open(second, "ben");
         template(first).convertAndSend("/topic/news", "once");
         template(first).convertAndSend("/topic/news", "end");
@@ -174,9 +174,9 @@ class StompBridgeTests {
 
         second.context.getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop();
 
-        assertThat(moving.closed).succeedsWithin(PATIENCE).matches(CloseStatus.GOING_AWAY::equalsCode);
-        assertThat(new Tab(second, "ben").closed).succeedsWithin(PATIENCE).matches(CloseStatus.GOING_AWAY::equalsCode);
-        await().atMost(PATIENCE).until(() -> !users(first).replication.isKnownTo(second.name()));
+        assertThat(moving.closed).succeedsWithin(LONG_AWAIT_TIMEOUT).matches(CloseStatus.GOING_AWAY::equalsCode);
+        assertThat(new Tab(second, "ben").closed).succeedsWithin(LONG_AWAIT_TIMEOUT).matches(CloseStatus.GOING_AWAY::equalsCode);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.isKnownTo(second.name()));
 
         first.context.getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop();
 
@@ -192,12 +192,12 @@ class StompBridgeTests {
         Tab stale = open(second, "ben");
         NodeId name = second.name();
         second.node().stop();
-        await().atMost(PATIENCE).until(() -> !users(first).replication.isKnownTo(name));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.isKnownTo(name));
 
         template(first).convertAndSend("/topic/news", "missed");
         second.node().start();
 
-        assertThat(stale.closed).succeedsWithin(PATIENCE);
+        assertThat(stale.closed).succeedsWithin(LONG_AWAIT_TIMEOUT);
         Tab returned = open(second, "ben");
         template(first).convertAndSend("/topic/news", "end");
         assertThat(returned.untilEnd()).isEmpty();
@@ -211,7 +211,7 @@ class StompBridgeTests {
         opened.push(() -> unblocked.complete(true));
         first.node().subscribe(event -> unblocked.join());
         Tab there = open(start(), "ada");
-        await().atMost(PATIENCE).until(() -> users(first).getUser("ada") != null);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> users(first).getUser("ada") != null);
 
         DataSource database = new DriverManagerDataSource("jdbc:h2:mem:");
         new TransactionTemplate(new DataSourceTransactionManager(database)).executeWithoutResult(transaction -> {

@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +24,6 @@ import org.springframework.web.socket.handler.TextWebSocketHandler;
 /** A client of {@link Chat} that has subscribed to all topics and to its user's queues. */
 final class Tab extends TextWebSocketHandler implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
-
     final CompletableFuture<CloseStatus> closed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
     private final BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
@@ -42,13 +40,13 @@ final class Tab extends TextWebSocketHandler implements AutoCloseable {
 
     static Tab open(NodeApplication application, String user) {
         Tab tab = new Tab(application, user);
-        await().atMost(PATIENCE).until(tab.connected::isDone);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(tab.connected::isDone);
         String id = UUID.randomUUID().toString();
         tab.send("SUBSCRIBE\nid:topics\ndestination:/topic/**", "");
         tab.send("SUBSCRIBE\nid:clock\ndestination:/private/queue/clock", "");
         tab.send("SUBSCRIBE\ndestination:/private/queue/inbox\nid:" + id, "");
         SimpUserRegistry users = application.context.getBean(SimpUserRegistry.class);
-        tab.session = await().atMost(PATIENCE)
+        tab.session = await().atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> users.findSubscriptions(each -> each.getId().equals(id)), found -> !found.isEmpty())
                 .iterator()
                 .next()
@@ -75,7 +73,7 @@ final class Tab extends TextWebSocketHandler implements AutoCloseable {
     }
 
     private String next() throws InterruptedException {
-        return Objects.requireNonNull(bodies.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "no message arrived");
+        return Objects.requireNonNull(bodies.poll(LONG_AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no message arrived");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc.comparison;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,7 +49,7 @@ final class Cluster implements AutoCloseable {
         return nodes.get(node % NODES)
                 .send("schedule " + topic + " " + batch + "-" + node + " " + count + " " + due)
                 .thenApply(Long::valueOf)
-                .orTimeout(ApplicationProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .orTimeout(PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Has each node schedule its share, waits until all is done, and returns the time of the last commit. */
@@ -64,7 +65,7 @@ final class Cluster implements AutoCloseable {
     List<Double> awaitLateness(String batch, int count) {
         String rows = " from effect where name like '" + batch + "-%'";
         await(batch)
-                .atMost(ApplicationProcess.PATIENCE)
+                .atMost(PROCESS_TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> jdbc.queryForObject("select count(*)" + rows, Integer.class), fired -> fired >= count);
         assertThat(jdbc.queryForList("select name" + rows + " group by name having count(*) > 1", String.class))

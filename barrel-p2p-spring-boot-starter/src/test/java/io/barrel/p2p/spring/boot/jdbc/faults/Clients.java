@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc.faults;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.spring.boot.jdbc.process.ApplicationProcess;
@@ -158,7 +159,7 @@ final class Clients {
                 .get();
         assertThat(CompletableFuture.allOf(all))
                 .as("an outcome of each request")
-                .succeedsWithin(ApplicationProcess.PATIENCE);
+                .succeedsWithin(PROCESS_TIMEOUT);
     }
 
     void resume() {

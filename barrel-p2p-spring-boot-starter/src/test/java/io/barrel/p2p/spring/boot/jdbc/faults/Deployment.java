@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc.faults;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.jdbc.PostgresServer;
@@ -65,7 +66,7 @@ final class Deployment implements AutoCloseable {
 
     /** Starts a process on each host that has none, as a supervisor does, and waits until all have started. */
     void awaitAllStarted() {
-        await().atMost(ApplicationProcess.PATIENCE).pollInSameThread().until(() -> {
+        await().atMost(PROCESS_TIMEOUT).pollInSameThread().until(() -> {
             for (Host host : hosts) {
                 if (!host.process().isAlive()) {
                     host.start(false);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc.process;
 
+import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.testsupport.ChildProcess;
@@ -7,7 +8,6 @@ import io.barrel.testsupport.Command;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,8 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A Spring Boot application with {@link Commands}, in a process of its own. Thread-safe. */
 public final class ApplicationProcess extends ChildProcess {
-
-    public static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** The id of the answer that an application gives unasked, when it has started. */
     static final long STARTED = 0;
@@ -81,7 +79,7 @@ public final class ApplicationProcess extends ChildProcess {
 
     /** Sends a command and waits for its answer. */
     public String ask(String command) {
-        return send(command).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return send(command).orTimeout(PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     public String name() {
@@ -98,6 +96,6 @@ public final class ApplicationProcess extends ChildProcess {
     }
 
     public void awaitStart() {
-        assertThat(started).as("the start of %s", name).succeedsWithin(PATIENCE);
+        assertThat(started).as("the start of %s", name).succeedsWithin(PROCESS_TIMEOUT);
     }
 }
