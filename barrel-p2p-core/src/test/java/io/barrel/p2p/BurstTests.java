@@ -41,16 +41,16 @@ class BurstTests extends LocalNodesTest {
     }
 
     private static Queue<Integer> listen(LocalNode node) {
-        Queue<Integer> heard = new ConcurrentLinkedQueue<>();
+        Queue<Integer> received = new ConcurrentLinkedQueue<>();
         node.p2p
                 .gossip()
-                .subscribe("rows", broadcast -> heard.add(broadcast.payload().getInt()));
-        return heard;
+                .subscribe("rows", broadcast -> received.add(broadcast.payload().getInt()));
+        return received;
     }
 
-    private void awaitEachOnce(Queue<Integer> heard) {
-        await().atMost(Duration.ofMinutes(1)).until(heard::size, size -> size >= COUNT);
-        assertThat(new HashSet<>(heard).size()).isEqualTo(COUNT).isEqualTo(heard.size());
+    private void awaitEachOnce(Queue<Integer> received) {
+        await().atMost(Duration.ofMinutes(1)).until(received::size, size -> size >= COUNT);
+        assertThat(new HashSet<>(received).size()).isEqualTo(COUNT).isEqualTo(received.size());
         assertThat(nodes)
                 .flatMap(node -> node.p2p.problems().current())
                 .map(Problem::code)
@@ -60,7 +60,7 @@ class BurstTests extends LocalNodesTest {
     @Test
     void broadcastsAreForwardedToAllAndWaitForABlockedListener() {
         start(6, node -> small(node).membership(LocalNode.withActive(3)));
-        List<Queue<Integer>> heard = nodes.stream().map(BurstTests::listen).toList();
+        List<Queue<Integer>> received = nodes.stream().map(BurstTests::listen).toList();
         Queue<Integer> late = new ConcurrentLinkedQueue<>();
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         nodes.get(5).p2p.gossip().subscribe("rows", broadcast -> {
@@ -69,7 +69,7 @@ class BurstTests extends LocalNodesTest {
         });
         try {
             publish(nodes.get(0));
-            heard.forEach(this::awaitEachOnce);
+            received.forEach(this::awaitEachOnce);
         } finally {
             released.complete(true);
         }
@@ -80,20 +80,20 @@ class BurstTests extends LocalNodesTest {
     void broadcastsFromBeforeTheJoinArrive() {
         LocalNode a = start("a", BurstTests::small);
         LocalNode b = start("b", BurstTests::small);
-        Queue<Integer> heard = listen(a);
+        Queue<Integer> received = listen(a);
         publish(b);
         b.p2p.membership().join(a.contact());
-        awaitEachOnce(heard);
+        awaitEachOnce(received);
     }
 
     @Test
     void broadcastsFromBeforeALeaveArrive() {
         start(2, BurstTests::small);
-        Queue<Integer> heard = listen(nodes.get(1));
+        Queue<Integer> received = listen(nodes.get(1));
         publish(nodes.get(0));
         nodes.get(0).p2p.leave().toCompletableFuture().join();
         nodes.get(0).close();
-        awaitEachOnce(heard);
+        awaitEachOnce(received);
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class JobStatus {
 
     /** The text of its recurrence, such as {@code every:PT15M}. */
     public String recurrence() {
-        return state.declaration().recurrence();
+        return state.definition().recurrence();
     }
 
     /**

@@ -44,13 +44,13 @@ public final class ReminderStatus {
 
     /** The text of its recurrence, such as {@code every:PT15M}; empty if it fires once. */
     public Optional<String> recurrence() {
-        String text = state.declaration().recurrence();
+        String text = state.definition().recurrence();
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     /** The payload for its handler; read-only. Empty if it does not fire again, unless it was given up. */
     public ByteBuffer payload() {
-        return state.declaration().payload().asReadOnlyByteBuffer();
+        return state.definition().payload().asReadOnlyByteBuffer();
     }
 
     /** When it fires next, which may have passed if no node can handle it; empty if it does not fire again. */

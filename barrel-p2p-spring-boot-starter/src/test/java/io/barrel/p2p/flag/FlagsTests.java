@@ -18,10 +18,10 @@ class FlagsTests {
     private static final NodeId HERE = NodeId.of("here@a");
 
     private final NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(FlagsTests.class), Optional::empty);
-    private final List<NodeEvent> heard = new ArrayList<>();
+    private final List<NodeEvent> received = new ArrayList<>();
     private final FlagConfig one = FlagConfig.builder().maxRaised(1).build();
     private final OnePartNode node = new OnePartNode(HERE, one, event -> {});
-    private final OnePartNode other = new OnePartNode(NodeId.of("there@b"), one, heard::add);
+    private final OnePartNode other = new OnePartNode(NodeId.of("there@b"), one, received::add);
     private final Flags here = new FlagsClient(() -> Optional.of(node), notRunning);
     private final Flags there = new FlagsClient(() -> Optional.of(other), notRunning);
 
@@ -31,7 +31,7 @@ class FlagsTests {
 
         assertThat(here.raise("sale")).isCompleted();
         assertThat(there.isRaised("sale")).isTrue();
-        assertThat(heard).containsExactly(new FlagRaised("sale", HERE));
+        assertThat(received).containsExactly(new FlagRaised("sale", HERE));
         assertThat(there.lower("sale")).isCompleted();
         assertThat(here.raised()).isEmpty();
     }

@@ -157,7 +157,7 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
     void blockWhile(BooleanSupplier condition) {
         Worker worker = (Worker) Thread.currentThread();
         while (!closed && condition.getAsBoolean()) {
-            cluster.protocols().later(worker.of.node, worker.of.incarnation, STEP, worker::takeTurn);
+            cluster.protocols().later(worker.owner.node, worker.owner.incarnation, STEP, worker::takeTurn);
             simulatorsTurn.release();
             worker.turn.acquireUninterruptibly();
         }
@@ -193,12 +193,12 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
     }
 
     private final class Worker extends Thread {
-        final Application of;
+        final Application owner;
         final Semaphore turn = new Semaphore(0);
         private final Runnable task;
 
-        Worker(Application of, Runnable task) {
-            this.of = of;
+        Worker(Application owner, Runnable task) {
+            this.owner = owner;
             this.task = task;
             setDaemon(true);
         }

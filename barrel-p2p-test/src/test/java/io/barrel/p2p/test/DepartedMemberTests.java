@@ -41,13 +41,13 @@ class DepartedMemberTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void claimsCountAgainSoonAfterALongNetworkPartition(int cutOff) {
-        try (InMemoryCluster cluster = TestCluster.builder(4).seed(cutOff).inMemory()) {
+    void claimsCountAgainSoonAfterALongNetworkPartition(int partitioned) {
+        try (InMemoryCluster cluster = TestCluster.builder(4).seed(partitioned).inMemory()) {
             List<Candidacy> all = cluster.nodes().stream()
                     .map(node -> node.p2p().leaders().campaign("rollup"))
                     .toList();
             cluster.advance(SETTLE);
-            cluster.partition(cluster.nodes().subList(0, cutOff));
+            cluster.partition(cluster.nodes().subList(0, partitioned));
             cluster.advance(Duration.ofMinutes(13));
             assertThat(all).filteredOn(of -> of.leadership().isPresent()).hasSize(2);
 

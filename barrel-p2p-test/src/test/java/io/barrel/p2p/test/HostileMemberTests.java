@@ -80,7 +80,7 @@ class HostileMemberTests {
 
     @Test
     void falseSuspicionIsRefutedBeforeAnybodyActsOnIt() {
-        say(entry(VICTIM_NAME, victim().incarnation(), 0, SUSPECT, LIAR_NAME));
+        broadcastEntry(entry(VICTIM_NAME, victim().incarnation(), 0, SUSPECT, LIAR_NAME));
 
         assertThat(suspicions).isNotEmpty();
         assertThat(downs).isEmpty();
@@ -101,7 +101,7 @@ class HostileMemberTests {
 
     @Test
     void deathWithoutASuspicionCountsAsASuspicion() {
-        say(entry(VICTIM_NAME, victim().incarnation(), 0, DEAD, LIAR_NAME));
+        broadcastEntry(entry(VICTIM_NAME, victim().incarnation(), 0, DEAD, LIAR_NAME));
 
         assertThat(downs).isEmpty();
         assertAllAlive();
@@ -109,7 +109,7 @@ class HostileMemberTests {
 
     @Test
     void suspicionInTheNameOfAnotherIsRefused() {
-        say(entry(VICTIM_NAME, victim().incarnation(), 0, SUSPECT, BYSTANDER_NAME));
+        broadcastEntry(entry(VICTIM_NAME, victim().incarnation(), 0, SUSPECT, BYSTANDER_NAME));
 
         assertThat(refusals).containsOnlyKeys(Refusal.FORGED);
         assertThat(suspicions).isEmpty();
@@ -118,7 +118,7 @@ class HostileMemberTests {
 
     @Test
     void refutationForAnotherIsRefused() {
-        say(entry(VICTIM_NAME, victim().incarnation(), 7, ALIVE, null));
+        broadcastEntry(entry(VICTIM_NAME, victim().incarnation(), 7, ALIVE, null));
 
         assertThat(refusals).containsOnlyKeys(Refusal.FORGED);
         assertThat(refusals.get(Refusal.FORGED)).isEqualTo(NODES - 1);
@@ -127,7 +127,7 @@ class HostileMemberTests {
 
     @Test
     void leaveForAnotherNodeIsRefused() {
-        say(entry(VICTIM_NAME, victim().incarnation(), 0, LEFT, null));
+        broadcastEntry(entry(VICTIM_NAME, victim().incarnation(), 0, LEFT, null));
 
         assertThat(refusals).containsOnlyKeys(Refusal.FORGED);
         assertThat(downs).isEmpty();
@@ -136,7 +136,7 @@ class HostileMemberTests {
     @Test
     void timestampFromTheFarFutureIsRefused() {
         long future = victim().incarnation() + (Duration.ofHours(1).toMillis() << 16);
-        say(entry(VICTIM_NAME, future, 0, SUSPECT, LIAR_NAME));
+        broadcastEntry(entry(VICTIM_NAME, future, 0, SUSPECT, LIAR_NAME));
 
         assertThat(refusals).containsOnlyKeys(Refusal.CLOCK_SKEW);
         assertThat(victim().incarnation()).isLessThan(future);
@@ -147,7 +147,7 @@ class HostileMemberTests {
     void oversizedEntryIsRefused() {
         ReplicaEntry honest = entry(LIAR_NAME, victim().incarnation(), 0, ALIVE, null);
         ByteString bloated = ByteString.copyFrom(new byte[21 << 10]);
-        say(new ReplicaEntry(honest.key(), honest.version(), bloated));
+        broadcastEntry(new ReplicaEntry(honest.key(), honest.version(), bloated));
 
         assertThat(refusals).containsOnlyKeys(Refusal.TOO_LARGE);
     }
@@ -237,7 +237,7 @@ class HostileMemberTests {
         }
     }
 
-    private void say(ReplicaEntry entry) {
+    private void broadcastEntry(ReplicaEntry entry) {
         publish(entry);
         cluster.settle(Duration.ofMinutes(1));
     }

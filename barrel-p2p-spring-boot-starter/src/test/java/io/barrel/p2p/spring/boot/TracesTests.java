@@ -221,7 +221,7 @@ class TracesTests {
         }
 
         @P2pListener("news")
-        void hear(String news) {
+        void receive(String news) {
             take();
         }
 

@@ -21,12 +21,12 @@ class CrashTests {
         cluster.awaitConnected();
         cluster.advance(Duration.ofMinutes(1));
         TestNode crashing = cluster.node(2);
-        List<P2pEvent> heard = new ArrayList<>();
-        cluster.node(0).p2p().subscribe(heard::add);
+        List<P2pEvent> received = new ArrayList<>();
+        cluster.node(0).p2p().subscribe(received::add);
 
         cluster.crash(crashing);
         cluster.advance(Duration.ofSeconds(3));
-        assertThat(heard).contains(new PeerDown(crashing.name(), DownReason.NODEDOWN));
+        assertThat(received).contains(new PeerDown(crashing.name(), DownReason.NODEDOWN));
 
         cluster.restart(crashing);
         cluster.awaitConnected();

@@ -13,16 +13,16 @@ import org.springframework.stereotype.Component;
 @Component
 public class News {
 
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
 
     /** A method, for the bean is behind a proxy. */
-    public List<String> heard() {
-        return heard;
+    public List<String> received() {
+        return received;
     }
 
     @ApplicationModuleListener
     void on(Orders.OrderCompleted event) {
-        heard.add("completed " + event.order());
+        received.add("completed " + event.order());
     }
 
     @EventListener
@@ -33,6 +33,6 @@ public class News {
 
     @EventListener
     void on(MemberUp event) {
-        heard.add("up " + event.node());
+        received.add("up " + event.node());
     }
 }

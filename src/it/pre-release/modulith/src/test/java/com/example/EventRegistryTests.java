@@ -41,7 +41,7 @@ class EventRegistryTests {
 
         orders.complete("tea");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(news.heard()).contains("completed tea"));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(news.received()).contains("completed tea"));
         await().atMost(PATIENCE)
                 .until(() -> 1
                         == database.queryForObject(
@@ -61,7 +61,7 @@ class EventRegistryTests {
             other.start();
 
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(news.heard()).contains("up other@test"));
+                    .untilAsserted(() -> assertThat(news.received()).contains("up other@test"));
         }
     }
 }

@@ -14,7 +14,7 @@ public interface BackupPort extends StateGateway {
     void backup(Path to);
 
     /** Whether it has no shared store, and has reached no seed node, is isolated or has left members behind. */
-    boolean isCutOff();
+    boolean isPartitioned();
 
     /** Waits until a future is done, by the clock of the node, which a test kit may have to advance. */
     void await(CompletableFuture<?> future, Duration atMost)

@@ -98,7 +98,7 @@ public final class BackupsClient implements Backups {
     /** A node that is cut off from its cluster counts as synchronized. If it has entries, it may be the last one. */
     private BackupPort sourceNode(String what) {
         BackupPort node = synchronizedNode(what);
-        if (node.isCutOff()) {
+        if (node.isPartitioned()) {
             Exporter counter = new Exporter(formats.get(), false, clock.millis(), line -> {});
             counter.export(node);
             if (counter.result().lines() == 0) {
@@ -138,7 +138,7 @@ public final class BackupsClient implements Backups {
     }
 
     private BackupFile backup(BackupPort node) {
-        String suffix = synchronization.status().isSynchronized() && !node.isCutOff() ? "" : "-partial";
+        String suffix = synchronization.status().isSynchronized() && !node.isPartitioned() ? "" : "-partial";
         try {
             return exclusively(backingUp, "backup", () -> {
                 Path to = directory.next("backup-", suffix + BackupDirectory.STORE);

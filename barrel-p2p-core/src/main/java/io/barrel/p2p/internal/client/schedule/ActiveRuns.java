@@ -133,12 +133,12 @@ final class ActiveRuns {
     }
 
     /** Applies a watchdog action to a run, if it is still in progress. */
-    void intervene(Key of, WatchdogAction intervention) {
+    void intervene(Key of, WatchdogAction action) {
         Active run = runs.get(of);
         if (run == null) {
             return;
         }
-        switch (intervention.kind()) {
+        switch (action.kind()) {
             case WARN ->
                 overrun(of, run, log.atWarn())
                         .log(
@@ -147,8 +147,8 @@ final class ActiveRuns {
                                         + " automatically, or to allow runs this long",
                                 logPrefix,
                                 run.occurrence(),
-                                intervention.ranMillis() / 1_000);
-            case INTERRUPT -> run.work().interrupt(intervention.result());
+                                action.ranMillis() / 1_000);
+            case INTERRUPT -> run.work().interrupt(action.result());
             case ABANDON -> {
                 run.lease().onAbandoned().run();
                 overrun(of, run, log.atError())
@@ -157,7 +157,7 @@ final class ActiveRuns {
                                         + " this node does not run it again, until it returns or the process is restarted",
                                 logPrefix,
                                 run.occurrence(),
-                                intervention.result().error());
+                                action.result().error());
             }
         }
     }

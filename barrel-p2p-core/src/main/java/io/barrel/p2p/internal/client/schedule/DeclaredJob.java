@@ -32,7 +32,7 @@ final class DeclaredJob implements ScheduledJob {
     private final Recurrence recurrence;
     private final JobOptions options;
     private final Job job;
-    private final TaskDefinition declaration;
+    private final TaskDefinition definition;
     private final Consumer<DeclaredJob> onClose;
     private volatile @Nullable Problem problem;
 
@@ -42,7 +42,7 @@ final class DeclaredJob implements ScheduledJob {
         this.options = options;
         this.job = job;
         this.onClose = onClose;
-        this.declaration =
+        this.definition =
                 TaskDefinition.of(recurrence, options, ByteString.EMPTY).withTimeout(0);
         if (recurrence instanceof FixedDelay && (options.missed() != Missed.ONCE || options.notLaterThan() != null)) {
             throw new IllegalArgumentException(
@@ -62,7 +62,7 @@ final class DeclaredJob implements ScheduledJob {
     ScheduleCommand.Declare declare() {
         return new ScheduleCommand.Declare(
                 name,
-                declaration,
+                definition,
                 options.timeoutMillis(),
                 options.initialDelay().toMillis(),
                 isExclusive());

@@ -100,14 +100,14 @@ public final class ReminderLines implements EntryFormat {
         JsonLine line = new JsonLine().put(TOPIC, of.topic()).put(NAME, of.name());
         JobRun last = state.last();
         if (state.isFailed() && last != null) {
-            write(state.declaration(), line.putTime(AT, last.scheduledFor().toEpochMilli()))
+            write(state.definition(), line.putTime(AT, last.scheduledFor().toEpochMilli()))
                     .put(ATTEMPTED, last.attempt())
                     .putTime(GIVEN_UP_AT, last.endedAt())
                     .put(ERROR, last.error().orElse(""));
         } else if (state.isFinished()) {
             line.putTrue(REMOVED);
         } else {
-            write(state.declaration(), line.putTime(AT, state.occurrence().scheduledFor()));
+            write(state.definition(), line.putTime(AT, state.occurrence().scheduledFor()));
             RunOwner runner = state.runner();
             long retryAt = runner != null ? runner.since() : state.isAwaitingRetry() ? state.due() : 0;
             if (retryAt != 0) {
@@ -119,23 +119,23 @@ public final class ReminderLines implements EntryFormat {
         return VersionText.WITH_STEP.write(entry.version(), line);
     }
 
-    private static JsonLine write(TaskDefinition declaration, JsonLine line) {
-        if (!declaration.recurrence().isEmpty()) {
-            line.put(RECURRENCE, declaration.recurrence());
+    private static JsonLine write(TaskDefinition definition, JsonLine line) {
+        if (!definition.recurrence().isEmpty()) {
+            line.put(RECURRENCE, definition.recurrence());
         }
-        if (!declaration.payload().isEmpty()) {
-            line.putBytes(PAYLOAD, declaration.payload().asReadOnlyByteBuffer());
+        if (!definition.payload().isEmpty()) {
+            line.putBytes(PAYLOAD, definition.payload().asReadOnlyByteBuffer());
         }
-        if (declaration.notLaterMillis() != 0) {
+        if (definition.notLaterMillis() != 0) {
             line.put(
                     NOT_LATER_THAN,
-                    Duration.ofMillis(declaration.notLaterMillis()).toString());
+                    Duration.ofMillis(definition.notLaterMillis()).toString());
         }
-        if (declaration.timeoutMillis() != 0) {
-            line.put(TIMEOUT, Duration.ofMillis(declaration.timeoutMillis()).toString());
+        if (definition.timeoutMillis() != 0) {
+            line.put(TIMEOUT, Duration.ofMillis(definition.timeoutMillis()).toString());
         }
-        return line.put(MISSED, declaration.missed().name().toLowerCase(Locale.ROOT))
-                .put(ATTEMPTS, declaration.attempts());
+        return line.put(MISSED, definition.missed().name().toLowerCase(Locale.ROOT))
+                .put(ATTEMPTS, definition.attempts());
     }
 
     @Override
@@ -159,12 +159,12 @@ public final class ReminderLines implements EntryFormat {
     }
 
     private JobState state(JsonLine line, long now) {
-        TaskDefinition declaration = declaration(line);
+        TaskDefinition definition = definition(line);
         long at = line.time(AT);
         if (at == 0) {
             throw new IllegalArgumentException("\"at\" is missing: the time of its next occurrence");
         }
-        check(declaration.recurrence(), at, line.has(VERSION));
+        check(definition.recurrence(), at, line.has(VERSION));
         int attempted = line.number(ATTEMPTED, MAX_COUNT, 0);
         if (line.has(GIVEN_UP_AT)) {
             String error = line.has(ERROR) ? line.text(ERROR) : "";
@@ -173,14 +173,14 @@ public final class ReminderLines implements EntryFormat {
             }
             long end = line.time(GIVEN_UP_AT);
             JobRun run = new JobRun(at, attempted, new RunOwner(IMPORTED, 0, end), end, error, true);
-            return new JobState(declaration, at, OccurrenceState.of(0, 0, 0), null, 0, 0, run, run);
+            return new JobState(definition, at, OccurrenceState.of(0, 0, 0), null, 0, 0, run, run);
         }
-        JobState first = JobState.newReminder(declaration, at, now);
+        JobState first = JobState.newReminder(definition, at, now);
         if (!line.has(RETRY_AT)) {
             return first;
         }
         OccurrenceState occurrence = new OccurrenceState(at, line.time(FOLLOWING), attempted, 0, 0);
-        return new JobState(declaration, first.previous(), occurrence, null, line.time(RETRY_AT), 0, null, null);
+        return new JobState(definition, first.previous(), occurrence, null, line.time(RETRY_AT), 0, null, null);
     }
 
     /**
@@ -204,7 +204,7 @@ public final class ReminderLines implements EntryFormat {
         }
     }
 
-    private static TaskDefinition declaration(JsonLine line) {
+    private static TaskDefinition definition(JsonLine line) {
         JobOptions options = JobOptions.builder()
                 .missed(missed(line))
                 .notLaterThan(duration(line, NOT_LATER_THAN))

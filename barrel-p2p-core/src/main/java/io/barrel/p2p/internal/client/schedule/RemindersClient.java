@@ -454,7 +454,7 @@ public final class RemindersClient implements Reminders, Capability {
             if (of instanceof TaskNotice.Run run) {
                 begin(run);
             } else if (of instanceof TaskNotice.Intervene run) {
-                activeRuns.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.intervention());
+                activeRuns.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.action());
             } else {
                 throw new UnhandledCaseException(of);
             }
@@ -471,7 +471,7 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     private void computePlan(ReminderPlanRequest request) {
-        TaskDefinition of = request.declaration();
+        TaskDefinition of = request.definition();
         TopicHandler topic = topics.get(request.topic());
         try {
             TickPlan plan = TickPlan.repeated(
@@ -501,12 +501,12 @@ public final class RemindersClient implements Reminders, Capability {
                 Instant.ofEpochMilli(occurrence.scheduledFor()),
                 occurrence.attempt(),
                 occurrence.missed(),
-                run.declaration().payload());
+                run.definition().payload());
         activeRuns.begin(
                 jobs,
                 new ActiveRuns.Key(run.topic(), run.name()),
                 leases.retain(ReminderTopic.NAMES.group(run.topic()), false),
-                run.declaration().recurrence().isEmpty() ? due.asOneShot() : due,
+                run.definition().recurrence().isEmpty() ? due.asOneShot() : due,
                 topic.handler,
                 // Without a node, it has stopped in the meantime.
                 work -> running.get()

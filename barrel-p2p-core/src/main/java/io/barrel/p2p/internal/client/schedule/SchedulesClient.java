@@ -321,7 +321,7 @@ public final class SchedulesClient implements Schedules, Capability {
             if (task instanceof TaskNotice.Run run) {
                 begin(run);
             } else if (task instanceof TaskNotice.Intervene intervene) {
-                activeRuns.intervene(key(intervene.name()), intervene.intervention());
+                activeRuns.intervene(key(intervene.name()), intervene.action());
             } else {
                 throw new UnhandledCaseException(task);
             }

@@ -40,7 +40,7 @@ final class TopicHandler {
         if (failed == null
                 || state == null
                 || state.isFinished()
-                || !state.declaration().recurrence().equals(failed.recurrence())) {
+                || !state.definition().recurrence().equals(failed.recurrence())) {
             return Stream.empty();
         }
         Problem problem = ProblemCode.DATA_UNREADABLE.warning(

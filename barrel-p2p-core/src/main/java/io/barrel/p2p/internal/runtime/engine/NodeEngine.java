@@ -355,7 +355,7 @@ public final class NodeEngine
     }
 
     @Override
-    public boolean isCutOff() {
+    public boolean isPartitioned() {
         NodeInfo info = info();
         return sharedStore.isEmpty()
                 && switch (info.state()) {

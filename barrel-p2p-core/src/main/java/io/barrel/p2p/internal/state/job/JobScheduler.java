@@ -98,9 +98,9 @@ public final class JobScheduler {
     }
 
     public void declare(ScheduleCommand.Declare declare) {
-        TaskDefinition declaration = declare.declaration();
+        TaskDefinition definition = declare.definition();
         LocalJob job = jobs.computeIfAbsent(declare.job(), name -> {
-            LocalJob added = new LocalJob(name, declaration);
+            LocalJob added = new LocalJob(name, definition);
             added.delayed = declare.initialDelayMillis() != 0;
             added.readyAt = now + declare.initialDelayMillis();
             added.readyAtWall = wall() + declare.initialDelayMillis();
@@ -109,8 +109,8 @@ public final class JobScheduler {
             return added;
         });
         job.timeoutMillis = declare.timeoutMillis();
-        if (!job.declaration.equals(declaration)) {
-            job.declaration = declaration;
+        if (!job.definition.equals(definition)) {
+            job.definition = definition;
             job.reconciled = false;
         }
     }
@@ -282,7 +282,7 @@ public final class JobScheduler {
 
     private void participate(LocalJob job) {
         JobState state = table.state(job.name);
-        boolean same = state == null || state.declaration().equals(job.declaration);
+        boolean same = state == null || state.definition().equals(job.definition);
         if (state != null && (!same || state.control().off()) && !job.reconciled) {
             if (table.isSynchronized()) {
                 redeclare(job, state, wall());
@@ -320,7 +320,7 @@ public final class JobScheduler {
     /** Writes the definition of this node, whose ticks count from that time on. */
     private void redeclare(LocalJob job, JobState state, long since) {
         job.reconciled = true;
-        JobState declared = Redefinition.declared(state.with(state.control().withOff(false)), job.declaration, since);
+        JobState declared = Redefinition.declared(state.with(state.control().withOff(false)), job.definition, since);
         boolean skipsTicks = state.control().off() && !DisabledJobs.mayBeAway(state, wall());
         table.declare(job.name, skipsTicks ? Redefinition.fromNow(declared, wall()) : declared);
     }

@@ -36,7 +36,7 @@ final class LocalJob extends LocalTask {
 
     long readyAtWall;
 
-    LocalJob(String name, TaskDefinition declaration) {
-        super(name, declaration);
+    LocalJob(String name, TaskDefinition definition) {
+        super(name, definition);
     }
 }

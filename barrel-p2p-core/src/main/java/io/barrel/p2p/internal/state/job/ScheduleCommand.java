@@ -16,7 +16,7 @@ public sealed interface ScheduleCommand extends StateCommand {
 
     /** This node has a job, with options that other nodes need not share; 0 for none. */
     record Declare(
-            String job, TaskDefinition declaration, long timeoutMillis, long initialDelayMillis, boolean exclusive)
+            String job, TaskDefinition definition, long timeoutMillis, long initialDelayMillis, boolean exclusive)
             implements ScheduleCommand {}
 
     /** This node has acquired or lost the lease of a job's or a topic's group. */

@@ -28,7 +28,7 @@ public sealed interface ReminderCommand extends StateCommand {
 
         @Override
         public int size() {
-            return state.declaration().payload().size();
+            return state.definition().payload().size();
         }
     }
 

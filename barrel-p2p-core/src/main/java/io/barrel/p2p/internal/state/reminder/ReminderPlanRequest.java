@@ -11,5 +11,5 @@ import io.barrel.p2p.internal.state.task.TickPlan;
  * @param due its time
  * @param after the last tick that is finished, as in {@link TickPlan#of}
  */
-public record ReminderPlanRequest(String topic, String name, TaskDefinition declaration, long due, long after, long now)
+public record ReminderPlanRequest(String topic, String name, TaskDefinition definition, long due, long after, long now)
         implements StateNotice {}

@@ -112,8 +112,8 @@ public final class ReminderTopic {
         /** Whether it was taken from the backlog. */
         boolean admitted;
 
-        DueReminder(String name, TaskDefinition declaration) {
-            super(name, declaration);
+        DueReminder(String name, TaskDefinition definition) {
+            super(name, definition);
             this.seat = seat(name);
         }
     }
@@ -392,7 +392,7 @@ public final class ReminderTopic {
             upcoming.add(reminder, state.due());
         } else {
             upcoming.remove(reminder);
-            runIfDue(due.computeIfAbsent(reminder, key -> new DueReminder(reminder, state.declaration())), state);
+            runIfDue(due.computeIfAbsent(reminder, key -> new DueReminder(reminder, state.definition())), state);
         }
     }
 
@@ -411,8 +411,8 @@ public final class ReminderTopic {
     }
 
     private void runIfDue(DueReminder task, JobState state) {
-        task.declaration = state.declaration();
-        task.timeoutMillis = task.declaration.timeoutMillis() == 0 ? timeoutMillis : task.declaration.timeoutMillis();
+        task.definition = state.definition();
+        task.timeoutMillis = task.definition.timeoutMillis() == 0 ? timeoutMillis : task.definition.timeoutMillis();
         task.lacksLease = ports.alwaysLeased() && !leased;
         long since = heldSince[task.seat];
         boolean isHeld = since != Long.MAX_VALUE;
@@ -462,11 +462,11 @@ public final class ReminderTopic {
             return;
         }
         long time = state.occurrence().scheduledFor();
-        if (reminder.declaration.recurrence().isEmpty()) {
-            taskRunner.onPlanned(reminder, after, TickPlan.once(reminder.declaration, time, after, wallMillis));
+        if (reminder.definition.recurrence().isEmpty()) {
+            taskRunner.onPlanned(reminder, after, TickPlan.once(reminder.definition, time, after, wallMillis));
         } else {
             outputs.accept(new StateOutput.Notify(
-                    new ReminderPlanRequest(name, reminder.name, reminder.declaration, time, after, wallMillis)));
+                    new ReminderPlanRequest(name, reminder.name, reminder.definition, time, after, wallMillis)));
         }
     }
 }

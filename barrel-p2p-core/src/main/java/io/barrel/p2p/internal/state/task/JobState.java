@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a job or a reminder. Times are in milliseconds since 1970. Immutable.
  *
- * @param declaration its definition
+ * @param definition its definition
  * @param previous the last tick that is finished: it ran, was abandoned or was left out
  * @param occurrence the occurrence that runs now or is next
  * @param runner the node that runs it; null if it does not run
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt details of the attempt that runs or is next
  */
 public record JobState(
-        TaskDefinition declaration,
+        TaskDefinition definition,
         long previous,
         OccurrenceState occurrence,
         @Nullable RunOwner runner,
@@ -69,7 +69,7 @@ public record JobState(
 
     /** A state with nothing but what e3651f1 knows. */
     public JobState(
-            TaskDefinition declaration,
+            TaskDefinition definition,
             long previous,
             OccurrenceState occurrence,
             @Nullable RunOwner runner,
@@ -78,7 +78,7 @@ public record JobState(
             @Nullable JobRun last,
             @Nullable JobRun failure) {
         this(
-                declaration,
+                definition,
                 previous,
                 occurrence,
                 runner,
@@ -91,8 +91,8 @@ public record JobState(
     }
 
     /** The state of a new job. */
-    public static JobState newJob(TaskDefinition declaration) {
-        return new JobState(declaration, 0, OccurrenceState.of(0, 0, 0), null, 0, 0, null, null);
+    public static JobState newJob(TaskDefinition definition) {
+        return new JobState(definition, 0, OccurrenceState.of(0, 0, 0), null, 0, 0, null, null);
     }
 
     /** The state of a reminder that was cancelled: nothing is known of it any longer. */
@@ -104,9 +104,9 @@ public record JobState(
      * @param first its first occurrence
      * @param now the time of the wall clock
      */
-    public static JobState newReminder(TaskDefinition declaration, long first, long now) {
+    public static JobState newReminder(TaskDefinition definition, long first, long now) {
         return new JobState(
-                declaration,
+                definition,
                 Math.min(first, now) - TickPlan.MIN_INTERVAL_MILLIS + 1,
                 OccurrenceState.of(first, 0, 0),
                 null,
@@ -118,7 +118,7 @@ public record JobState(
 
     /** The same state without what the handlers of a reminder get. */
     JobState withoutPayload() {
-        return with(declaration.withoutPayload());
+        return with(definition.withoutPayload());
     }
 
     public JobState with(TaskDefinition other) {
@@ -128,12 +128,12 @@ public record JobState(
 
     public JobState with(JobControlState other) {
         return new JobState(
-                declaration, previous, occurrence, runner, notBefore, totalMissed, last, failure, other, attempt);
+                definition, previous, occurrence, runner, notBefore, totalMissed, last, failure, other, attempt);
     }
 
     public JobState with(long newPrevious, OccurrenceState newOccurrence) {
         return new JobState(
-                declaration,
+                definition,
                 newPrevious,
                 newOccurrence,
                 runner,
@@ -148,13 +148,13 @@ public record JobState(
     /** The present occurrence waits for an attempt. */
     public JobState retried(long newNotBefore, AttemptState next) {
         return new JobState(
-                declaration, previous, occurrence, null, newNotBefore, totalMissed, last, failure, control, next);
+                definition, previous, occurrence, null, newNotBefore, totalMissed, last, failure, control, next);
     }
 
     /** An operator wants the run interrupted. */
     JobState interrupted() {
         return new JobState(
-                declaration,
+                definition,
                 previous,
                 occurrence,
                 runner,
@@ -203,7 +203,7 @@ public record JobState(
                 && last.isGivenUp()
                 && !isTooLate(last.scheduledFor().toEpochMilli(), now)) {
             next = OccurrenceState.of(last.scheduledFor().toEpochMilli(), occurrence.scheduledFor(), 0);
-        } else if (declaration.recurrence().isEmpty()) {
+        } else if (definition.recurrence().isEmpty()) {
             // It keeps its scheduled time, so that it has the same id if it also fires at that moment.
             boolean isLate = occurrence.scheduledFor() == 0 || isTooLate(occurrence.scheduledFor(), now);
             next = OccurrenceState.of(isLate ? now : occurrence.scheduledFor(), 0, occurrence.missed());
@@ -215,7 +215,7 @@ public record JobState(
 
     /** Whether it is too late to run an occurrence of that time. */
     boolean isTooLate(long scheduledFor, long now) {
-        return declaration.notLaterMillis() != 0 && now - scheduledFor > declaration.notLaterMillis();
+        return definition.notLaterMillis() != 0 && now - scheduledFor > definition.notLaterMillis();
     }
 
     /** Whether the occurrence was started, did not succeed, and does not run now. */
@@ -254,7 +254,7 @@ public record JobState(
         long period = occurrence.following() - occurrence.scheduledFor();
         return period > 0 && control.requested() != occurrence.scheduledFor()
                 ? Math.max(period, MIN_LIMIT_MILLIS)
-                : Math.max(Math.max(period, FixedDelay.millis(declaration.recurrence())), LIMIT_WITHOUT_TICK_MILLIS);
+                : Math.max(Math.max(period, FixedDelay.millis(definition.recurrence())), LIMIT_WITHOUT_TICK_MILLIS);
     }
 
     /** Whether a run is in progress and takes longer than {@link #limitMillis}. */
@@ -302,7 +302,7 @@ public record JobState(
 
     /** Whether an operator has deleted this job. Every other job has a recurrence. */
     public boolean isDeletedJob() {
-        return declaration.recurrence().isEmpty();
+        return definition.recurrence().isEmpty();
     }
 
     /** The last tick that ran to its end or was abandoned; 0 if none is known. */
@@ -317,7 +317,7 @@ public record JobState(
                 ? OccurrenceState.of(plan.following(), 0, missed)
                 : OccurrenceState.of(plan.run(), plan.following(), missed);
         return new JobState(
-                declaration,
+                definition,
                 plan.previous(),
                 next,
                 null,
@@ -338,7 +338,7 @@ public record JobState(
                 occurrence.deaths(),
                 occurrence.missed());
         return new JobState(
-                declaration,
+                definition,
                 previous,
                 started,
                 by,
@@ -352,7 +352,7 @@ public record JobState(
 
     /** The node that runs it has taken a new incarnation. */
     JobState runBy(RunOwner by) {
-        return new JobState(declaration, previous, occurrence, by, 0, totalMissed, last, failure, control, attempt);
+        return new JobState(definition, previous, occurrence, by, 0, totalMissed, last, failure, control, attempt);
     }
 
     /** The run has ended. */
@@ -367,7 +367,7 @@ public record JobState(
                         last,
                         failure);
             case FAILED -> {
-                if (occurrence.attempt() >= declaration.attempts()) {
+                if (occurrence.attempt() >= definition.attempts()) {
                     yield abandoned(by, result.error(), now);
                 }
                 JobRun failed = run(by, now, result.error(), false);
@@ -399,13 +399,13 @@ public record JobState(
     private JobState next(JobRun newLast, @Nullable JobRun newFailure) {
         long reached = Math.max(previous, occurrence.scheduledFor());
         long following = occurrence.following();
-        if (FixedDelay.isFixedDelay(declaration.recurrence())
+        if (FixedDelay.isFixedDelay(definition.recurrence())
                 && (following == 0 || control.previousRecurrence() == null)) {
             following = 0;
             reached = Math.max(reached, newLast.endedAt());
         }
         return new JobState(
-                declaration,
+                definition,
                 reached,
                 OccurrenceState.of(following, 0, 0),
                 null,
@@ -422,14 +422,14 @@ public record JobState(
         OccurrenceState same = new OccurrenceState(
                 occurrence.scheduledFor(), occurrence.following(), attempt, deaths, occurrence.missed());
         return new JobState(
-                declaration, previous, same, null, at, totalMissed, newLast, newFailure, control, AttemptState.NONE);
+                definition, previous, same, null, at, totalMissed, newLast, newFailure, control, AttemptState.NONE);
     }
 
     /** Later ticks wait for the retries. Unless all missed ticks run, the backoff is capped at the tick interval. */
     private long retryMillis() {
         long pause = RETRY.delay(occurrence.attempt() - 1);
         long period = occurrence.following() - occurrence.scheduledFor();
-        return period <= 0 || declaration.missed() == Missed.ALL
+        return period <= 0 || definition.missed() == Missed.ALL
                 ? pause
                 : Math.min(pause, Math.max(period, RETRY.firstMillis()));
     }

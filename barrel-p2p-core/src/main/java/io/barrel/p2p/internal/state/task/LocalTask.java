@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public class LocalTask {
 
     public final String name;
-    public TaskDefinition declaration;
+    public TaskDefinition definition;
 
     /** After how long a run on this node is interrupted, in milliseconds; 0 for never. */
     public long timeoutMillis;
@@ -45,8 +45,8 @@ public class LocalTask {
      */
     record PendingPlan(long after, @Nullable ScheduleEntry entry, long requestedAt) {}
 
-    public LocalTask(String name, TaskDefinition declaration) {
+    public LocalTask(String name, TaskDefinition definition) {
         this.name = name;
-        this.declaration = declaration;
+        this.definition = definition;
     }
 }

@@ -13,7 +13,7 @@ public final class Redefinition {
      * and ticks of the former recurrence that are due by now run or count as missed.
      */
     public static JobState declared(JobState state, TaskDefinition other, long now) {
-        String former = state.declaration().recurrence();
+        String former = state.definition().recurrence();
         if (other.recurrence().equals(former)) {
             return state.with(other);
         }
@@ -37,7 +37,7 @@ public final class Redefinition {
     public static JobState fromNow(JobState state, long now) {
         JobRun last = state.last();
         long previous = TickPlan.before(now);
-        if (FixedDelay.isFixedDelay(state.declaration().recurrence())) {
+        if (FixedDelay.isFixedDelay(state.definition().recurrence())) {
             previous = last == null ? 0 : last.endedAt();
         }
         return unplanned(state.with(state.control().withPreviousRecurrence(null)), previous);
@@ -65,19 +65,19 @@ public final class Redefinition {
      */
     public static JobState scheduled(@Nullable JobState known, JobState fresh, boolean isSynchronized) {
         if (known != null && repeatsAs(known, fresh)) {
-            return known.with(fresh.declaration()).with(JobControlState.CONTINUES);
+            return known.with(fresh.definition()).with(JobControlState.CONTINUES);
         }
         boolean mayExist = known == null
                 && !isSynchronized
-                && !fresh.declaration().recurrence().isEmpty();
+                && !fresh.definition().recurrence().isEmpty();
         return mayExist ? fresh.with(JobControlState.CONTINUES) : fresh;
     }
 
     private static boolean repeatsAs(JobState before, JobState after) {
-        String recurrence = before.declaration().recurrence();
+        String recurrence = before.definition().recurrence();
         return !before.isFinished()
                 && !recurrence.isEmpty()
-                && recurrence.equals(after.declaration().recurrence());
+                && recurrence.equals(after.definition().recurrence());
     }
 
     /**
@@ -93,7 +93,7 @@ public final class Redefinition {
                 && after.last() == null
                 && !after.isStarted()
                 && (before.isStarted() || before.due() < after.due());
-        return skips || isFurther(before, after) ? before.with(after.declaration()) : null;
+        return skips || isFurther(before, after) ? before.with(after.definition()) : null;
     }
 
     /** The same for a job, whose new revision is a definition or a command of an operator. */
@@ -101,7 +101,7 @@ public final class Redefinition {
         if (!isFurther(before, after)) {
             return null;
         }
-        JobState state = declared(before, after.declaration(), now);
+        JobState state = declared(before, after.definition(), now);
         JobControlState control = after.control();
         boolean resumes = (before.control().paused() && !control.paused())
                 || (before.control().off() && !control.off());

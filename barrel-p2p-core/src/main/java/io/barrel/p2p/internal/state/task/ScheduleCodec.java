@@ -78,21 +78,21 @@ public final class ScheduleCodec {
     }
 
     private static ReminderValue.Builder value(JobState state) {
-        TaskDefinition declaration = state.declaration();
+        TaskDefinition definition = state.definition();
         OccurrenceState occurrence = state.occurrence();
         ReminderValue.Builder value = ReminderValue.newBuilder()
                 .setState(ReminderState.REMINDER_STATE_WAITING)
-                .setRecurrence(declaration.recurrence())
-                .setPayload(declaration.payload())
+                .setRecurrence(definition.recurrence())
+                .setPayload(definition.payload())
                 .setMissedTicks(
-                        switch (declaration.missed()) {
+                        switch (definition.missed()) {
                             case ONCE -> MissedTicks.MISSED_TICKS_ONCE;
                             case ALL -> MissedTicks.MISSED_TICKS_ALL;
                             case SKIP -> MissedTicks.MISSED_TICKS_SKIP;
                         })
-                .setNotLaterThan(declaration.notLaterMillis())
-                .setMaxAttempts(declaration.attempts())
-                .setTimeout(declaration.timeoutMillis())
+                .setNotLaterThan(definition.notLaterMillis())
+                .setMaxAttempts(definition.attempts())
+                .setTimeout(definition.timeoutMillis())
                 .setScheduledFor(occurrence.scheduledFor())
                 .setFollowing(occurrence.following())
                 .setPrevious(state.previous())

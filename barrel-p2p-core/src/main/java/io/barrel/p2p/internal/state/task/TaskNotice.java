@@ -13,9 +13,9 @@ public sealed interface TaskNotice extends StateNotice {
     }
 
     /** Run an occurrence, then report its result. Its entry already says that it runs here. */
-    record Run(String topic, String name, TaskDefinition declaration, OccurrenceState occurrence)
+    record Run(String topic, String name, TaskDefinition definition, OccurrenceState occurrence)
             implements TaskNotice {}
 
     /** Warn of, interrupt or abandon a run. */
-    record Intervene(String topic, String name, WatchdogAction intervention) implements TaskNotice {}
+    record Intervene(String topic, String name, WatchdogAction action) implements TaskNotice {}
 }

@@ -176,20 +176,20 @@ public final class TaskRunner {
     }
 
     private void supervise(String name, TaskRun run, boolean interruptRequested) {
-        WatchdogAction intervention = run.check(interruptRequested, now);
+        WatchdogAction action = run.check(interruptRequested, now);
         if (run.deadline() != TaskRun.NO_DEADLINE) {
             deadlines.add(name, run.deadline());
         }
-        if (intervention != null) {
-            if (intervention.kind() == WatchdogAction.Kind.ABANDON) {
+        if (action != null) {
+            if (action.kind() == WatchdogAction.Kind.ABANDON) {
                 runs.onAbandoned(name);
             }
-            intervene(name, intervention);
+            intervene(name, action);
         }
     }
 
-    private void intervene(String name, WatchdogAction intervention) {
-        outputs.accept(new StateOutput.Notify(new TaskNotice.Intervene(table.topic(), name, intervention)));
+    private void intervene(String name, WatchdogAction action) {
+        outputs.accept(new StateOutput.Notify(new TaskNotice.Intervene(table.topic(), name, action)));
     }
 
     private void complete(String name, JobState state, RunResult result) {
@@ -404,7 +404,7 @@ public final class TaskRunner {
         if (!Objects.equals(entry, pending.entry()) || !isCurrent()) {
             return;
         }
-        JobState state = entry == null ? JobState.newJob(task.declaration) : entry.state();
+        JobState state = entry == null ? JobState.newJob(task.definition) : entry.state();
         if (state != null && plan.run() == 0) {
             table.update(name, state.planned(plan));
             if (plan.following() == 0) {
@@ -435,6 +435,6 @@ public final class TaskRunner {
         deadlines.add(task.name, run.deadline());
         table.update(task.name, started);
         outputs.accept(new StateOutput.Notify(
-                new TaskNotice.Run(table.topic(), task.name, task.declaration, started.occurrence())));
+                new TaskNotice.Run(table.topic(), task.name, task.definition, started.occurrence())));
     }
 }

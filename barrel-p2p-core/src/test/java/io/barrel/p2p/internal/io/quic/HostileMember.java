@@ -62,7 +62,7 @@ final class HostileMember {
     }
 
     /** The node has ended the link for that reason, and only that one. */
-    void awaitCutOff(CloseReason reason) {
+    void awaitDisconnect(CloseReason reason) {
         eventually().until(() -> connection.isClosed() && !fixture.isLinked(name));
         assertThat(connection.closeCode()).isEqualTo(reason.code());
     }

@@ -141,7 +141,7 @@ class LengthAttackTests {
             member.send(attack);
         }
 
-        member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        member.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         assertThat(fixture.count("transport.frames.malformed")).isEqualTo(before + 1);
         fixture.assertUnharmed("mallory");
     }
@@ -153,7 +153,7 @@ class LengthAttackTests {
         double before = malformed(type);
         member.send(HostileMember.frame(protocol, ByteBuffer.wrap(payload)));
 
-        member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        member.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         assertThat(malformed(type)).isEqualTo(before + 1);
         fixture.assertUnharmed("mallory");
     }

@@ -100,7 +100,7 @@ class StreamAttackTests {
                     .until(() -> fixture.count("streams.preamble.dropped") >= expected || member.connection.isClosed());
         }
 
-        member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        member.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         assertThat(fixture.count("streams.preamble.dropped") - before).isBetween(257.0, 257.0 + BATCH);
         fixture.assertUnharmed(fixture.pinsOfStrangers());
     }

@@ -17,14 +17,14 @@ class HandshakeReporterTests {
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private final List<Runnable> timers = new ArrayList<>();
-    private final List<HandshakeReport> told = new ArrayList<>();
+    private final List<HandshakeReport> reported = new ArrayList<>();
     private final HandshakeReporter reports = new HandshakeReporter(
             (task, delay) -> {
                 assertThat(delay).isEqualTo(TIMEOUT_MILLIS);
                 timers.add(task);
             },
             TIMEOUT_MILLIS,
-            told::add);
+            reported::add);
 
     @Test
     void refusalOfAPeerThatGetsInWithItsNextCookieIsNotReported() {
@@ -33,7 +33,7 @@ class HandshakeReporterTests {
         reports.onCompleted(in);
         timers.forEach(Runnable::run);
 
-        assertThat(told).containsExactly(in);
+        assertThat(reported).containsExactly(in);
     }
 
     @Test
@@ -46,7 +46,7 @@ class HandshakeReporterTests {
         reports.onCompleted(another);
         timers.forEach(Runnable::run);
 
-        assertThat(told).containsExactly(fromElsewhere, another, refusal);
+        assertThat(reported).containsExactly(fromElsewhere, another, refusal);
     }
 
     @Test
@@ -57,7 +57,7 @@ class HandshakeReporterTests {
         }
         reports.onCompleted(report("a", 1, null));
 
-        assertThat(told).filteredOn(guess::equals).hasSize(10 - AuthConfig.MAX_PREVIOUS_COOKIES);
+        assertThat(reported).filteredOn(guess::equals).hasSize(10 - AuthConfig.MAX_PREVIOUS_COOKIES);
     }
 
     @Test
@@ -66,7 +66,7 @@ class HandshakeReporterTests {
             reports.onCookieRefused(report("n" + i, 1, AuthFailure.COOKIE_MISMATCH), true);
         }
 
-        assertThat(told).hasSize(5);
+        assertThat(reported).hasSize(5);
     }
 
     /** As in a rolling change of the cookie, where the node that refused is the next one to be restarted. */
@@ -76,7 +76,7 @@ class HandshakeReporterTests {
         reports.close();
         timers.forEach(Runnable::run);
 
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
     }
 
     private static HandshakeReport report(String node, int port, @Nullable AuthFailure failure) {

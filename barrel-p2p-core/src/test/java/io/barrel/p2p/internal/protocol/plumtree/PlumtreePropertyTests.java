@@ -85,8 +85,8 @@ class PlumtreePropertyTests {
                     pump.deliverSome();
                 }
                 pump.deliverAtOnce();
-                int heard = 3 * round;
-                late += pump.delivered().stream().allMatch(delivered -> delivered.size() == heard) ? 0 : 1;
+                int expected = 3 * round;
+                late += pump.delivered().stream().allMatch(delivered -> delivered.size() == expected) ? 0 : 1;
                 pump.pass(20);
             }
         }

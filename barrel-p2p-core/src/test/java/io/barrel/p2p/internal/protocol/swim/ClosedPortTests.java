@@ -81,7 +81,7 @@ class ClosedPortTests extends RosterFixture {
         millis(1_200);
         assertThat(self.vouches()).isEmpty();
 
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         millis(VouchTracker.CLOSED_PORT_CHECK_MILLIS);
 
         assertThat(self.vouches()).hasSize(1);

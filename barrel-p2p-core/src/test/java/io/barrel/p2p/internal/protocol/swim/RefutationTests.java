@@ -104,7 +104,7 @@ class RefutationTests extends RosterFixture {
     @Test
     void nodeWithRecentTrafficVouchesAfterADelay() {
         know();
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         accuse(A);
         millis(499);
         assertThat(self.vouches()).isEmpty();
@@ -124,9 +124,9 @@ class RefutationTests extends RosterFixture {
     @Test
     void nodeWhoseTrafficStoppedDoesNotVouch() {
         know();
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         accuse(A);
-        self.recentlyHeard.remove(X);
+        self.recentlySeen.remove(X);
         millis(5_000);
         assertThat(self.vouches()).isEmpty();
     }
@@ -152,7 +152,7 @@ class RefutationTests extends RosterFixture {
     @Test
     void oneVouchIsEnough() {
         know();
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         accuse(A);
         vouch(P, A);
         millis(5_000);
@@ -162,7 +162,7 @@ class RefutationTests extends RosterFixture {
     @Test
     void refutationMakesVouchingNeedless() {
         know();
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         accuse(A);
         self.deliver(X, alive(1));
         millis(5_000);
@@ -294,14 +294,14 @@ class RefutationTests extends RosterFixture {
 
     @Test
     void vouchesThatWaitAreBounded() {
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         know();
         for (int i = 0; i < 3; i++) {
             accuse(node("accuser" + i));
         }
         for (int i = 0; i < 2 * VouchTracker.MAX_WAITING; i++) {
             NodeId suspect = node("y" + i);
-            self.recentlyHeard.add(suspect);
+            self.recentlySeen.add(suspect);
             MemberEntry entry = RosterNet.alive("y" + i, INCARNATION, 0);
             self.deliver(A, entry.with(MemberStatus.SUSPECT, EPOCH, A, SuspicionReason.LINK_LOST));
         }

@@ -66,7 +66,7 @@ class RosterLifecycleTests extends RosterFixture {
     @Test
     void leftNodeDoesNotRefute() {
         know();
-        self.recentlyHeard.add(X);
+        self.recentlySeen.add(X);
         accuse(A);
         self.handle(new RosterInput.Leave());
         millis(60_000);

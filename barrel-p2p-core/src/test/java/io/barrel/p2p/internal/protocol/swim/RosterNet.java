@@ -70,7 +70,7 @@ final class RosterNet {
         final Map<RosterTimer, Long> timers = new HashMap<>();
         final Set<NodeId> linked = new LinkedHashSet<>();
         /** Heard without a link of the net, for machines that are tested alone. */
-        final Set<NodeId> recentlyHeard = new LinkedHashSet<>();
+        final Set<NodeId> recentlySeen = new LinkedHashSet<>();
 
         private final Deque<Runnable> deferred = new ArrayDeque<>();
         private final PauseDetector pauses = new PauseDetector();
@@ -113,7 +113,7 @@ final class RosterNet {
 
         @Override
         public boolean receivedWithin(NodeId other, long millis) {
-            if (recentlyHeard.contains(other)) {
+            if (recentlySeen.contains(other)) {
                 return true;
             }
             Node node = nodes.get(other);

@@ -96,8 +96,8 @@ class RosterPropertyTests {
                 }
             }
             case 8 -> {
-                if (!self.recentlyHeard.remove(peer)) {
-                    self.recentlyHeard.add(peer);
+                if (!self.recentlySeen.remove(peer)) {
+                    self.recentlySeen.add(peer);
                 }
             }
             case 9, 10 ->

@@ -78,8 +78,8 @@ class RosterReplicaFuzzTests {
                 self.handle(running ? new RosterInput.Start() : new RosterInput.Leave());
             }
             case 5 -> {
-                if (!self.recentlyHeard.remove(peer)) {
-                    self.recentlyHeard.add(peer);
+                if (!self.recentlySeen.remove(peer)) {
+                    self.recentlySeen.add(peer);
                 }
             }
             case 6 ->

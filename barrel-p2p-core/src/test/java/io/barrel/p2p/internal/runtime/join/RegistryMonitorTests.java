@@ -38,7 +38,7 @@ class RegistryMonitorTests {
     private static final PeerAddress ADDRESS = new PeerAddress("h", 1);
     private static final long OLDER = FakeRegistry.STARTED_AT - 1;
     private static final long YOUNGER = FakeRegistry.STARTED_AT + 1;
-    private static final long OF_1538250 = FakeRegistry.STARTED_AT / 1_000;
+    private static final long OF_RELEASE_3 = FakeRegistry.STARTED_AT / 1_000;
     private static final long INCARNATION = 5;
 
     private final ManualLoop loop = new ManualLoop();
@@ -141,7 +141,7 @@ class RegistryMonitorTests {
     @Test
     void otherDatabaseIsACopyOnlyIfItListsThisNode() {
         assertThat(admit(0, YOUNGER, false, 0)).isEqualTo("admitted");
-        assertThat(admit(0, YOUNGER, false, OF_1538250)).isEqualTo("database_mismatch");
+        assertThat(admit(0, YOUNGER, false, OF_RELEASE_3)).isEqualTo("database_mismatch");
     }
 
     @Test
@@ -166,7 +166,7 @@ class RegistryMonitorTests {
 
     @Test
     void outageAndSlowRenewalsOf1538250AreNoProofOfACopy() {
-        start(OF_1538250);
+        start(OF_RELEASE_3);
         assertThat(isRefusalIgnored()).isFalse();
         pass(100);
         assertThat(isRefusalIgnored()).isFalse();

@@ -215,7 +215,7 @@ class ReminderSchedulerTests {
         }
         advance(Duration.ofSeconds(1));
         List<TaskNotice.Run> runs = notices(TaskNotice.Run.class);
-        assertThat(runs).hasSize(2).allMatch(run -> run.declaration().payload().size() == 1000);
+        assertThat(runs).hasSize(2).allMatch(run -> run.definition().payload().size() == 1000);
         end(runs.get(0), RunResult.DONE);
         end(runs.get(1), new RunResult(RunResult.Kind.FAILED, "no luck"));
         assertThat(payload("a")).isZero();
@@ -224,7 +224,7 @@ class ReminderSchedulerTests {
 
     private int payload(String name) {
         JobState state = Objects.requireNonNull(replica.reminders().get("t", name), "a state");
-        return state.declaration().payload().size();
+        return state.definition().payload().size();
     }
 
     @Test

@@ -315,7 +315,7 @@ class ScheduleReplicaTests {
         ScheduleEntry known = entry("a");
         JobState state = Objects.requireNonNull(known.state());
         JobState other = new JobState(
-                state.declaration(),
+                state.definition(),
                 state.previous(),
                 new OccurrenceState(state.occurrence().scheduledFor(), 0, 0, 0, 1 << 30),
                 null,

@@ -147,7 +147,7 @@ class FinishedReminders {
         long wall = EPOCH + now;
         RunOwner runner = new RunOwner(nodes.get(0).name, EPOCH << 16, wall);
         JobState set = Reminder.in(Duration.ZERO).state(wall);
-        JobState done = set.planned(TickPlan.once(set.declaration(), wall, 0, wall))
+        JobState done = set.planned(TickPlan.once(set.definition(), wall, 0, wall))
                 .started(runner, 0)
                 .ended(runner, RunResult.DONE, wall);
         ScheduleEntry entry = new ScheduleEntry(

@@ -22,7 +22,7 @@ class ReminderTests {
 
     private static JobState due(Reminder reminder) {
         JobState state = reminder.state(NOW);
-        TickPlan plan = TickPlan.once(state.declaration(), state.due(), state.previous(), state.due());
+        TickPlan plan = TickPlan.once(state.definition(), state.due(), state.previous(), state.due());
         return state.planned(plan);
     }
 
@@ -36,17 +36,17 @@ class ReminderTests {
 
     @Test
     void optionsAndPayloadStay() {
-        TaskDefinition declaration = Reminder.in(Duration.ZERO)
+        TaskDefinition definition = Reminder.in(Duration.ZERO)
                 .payload(new byte[] {1, 2})
                 .missed(Missed.SKIP)
                 .notLaterThan(Duration.ofHours(1))
                 .attempts(3)
                 .state(NOW)
-                .declaration();
-        assertThat(declaration.payload().toByteArray()).containsExactly(1, 2);
-        assertThat(declaration.missed()).isEqualTo(Missed.SKIP);
-        assertThat(declaration.notLaterMillis()).isEqualTo(3_600_000);
-        assertThat(declaration.attempts()).isEqualTo(3);
+                .definition();
+        assertThat(definition.payload().toByteArray()).containsExactly(1, 2);
+        assertThat(definition.missed()).isEqualTo(Missed.SKIP);
+        assertThat(definition.notLaterMillis()).isEqualTo(3_600_000);
+        assertThat(definition.attempts()).isEqualTo(3);
     }
 
     @Test
@@ -91,7 +91,7 @@ class ReminderTests {
         JobState state = Reminder.at(Instant.ofEpochMilli(NOW - 2_000))
                 .notLaterThan(Duration.ofSeconds(1))
                 .state(NOW);
-        TickPlan plan = TickPlan.once(state.declaration(), state.due(), state.previous(), NOW);
+        TickPlan plan = TickPlan.once(state.definition(), state.due(), state.previous(), NOW);
         assertThat(plan.run()).isZero();
         assertThat(state.planned(plan).isFinished()).isTrue();
         assertThat(state.planned(plan).totalMissed()).isEqualTo(1);

@@ -91,10 +91,10 @@ final class TopologyCollector {
         List<OverlayDescriptor.Unanswered> unanswered = new ArrayList<>();
         for (NodeId member : queried) {
             CompletableFuture<Response> response = responses.get(member);
-            Response told = response == null ? Response.LATE : response.getNow(Response.LATE);
-            List<Neighbour> neighbours = told.neighbours();
+            Response outcome = response == null ? Response.LATE : response.getNow(Response.LATE);
+            List<Neighbour> neighbours = outcome.neighbours();
             if (neighbours == null) {
-                unanswered.add(new OverlayDescriptor.Unanswered(member.value(), told.reason()));
+                unanswered.add(new OverlayDescriptor.Unanswered(member.value(), outcome.reason()));
             } else {
                 nodes.add(OverlayDescriptor.Node.of(member, neighbours));
             }

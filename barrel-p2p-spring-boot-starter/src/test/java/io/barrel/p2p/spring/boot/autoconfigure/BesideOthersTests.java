@@ -64,7 +64,7 @@ class BesideOthersTests {
                     .web(web)
                     .run("--server.port=0")) {
                 assertThat(child.getBean(BarrelP2p.class)).isSameAs(parent.getBean(BarrelP2p.class));
-                assertThatDeskHearsAndServes(child, other);
+                assertThatDeskListensAndServes(child, other);
             }
             await().atMost(AWAIT_TIMEOUT)
                     .until(() -> !other.node().services().services().contains("greeting"));
@@ -83,7 +83,7 @@ class BesideOthersTests {
                         "spring.main.lazy-initialization=true",
                         "spring.application.name=lazy",
                         "barrel.p2p.contact-nodes=" + other.contact())) {
-            assertThatDeskHearsAndServes(lazy.context, other);
+            assertThatDeskListensAndServes(lazy.context, other);
             await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(lazy.events()).hasAtLeastOneElementOfType(PeerUp.class));
             DiscoveryClient discovery = other.context.getBean(DiscoveryClient.class);
@@ -93,7 +93,7 @@ class BesideOthersTests {
         }
     }
 
-    private static void assertThatDeskHearsAndServes(ConfigurableApplicationContext context, NodeApplication other) {
+    private static void assertThatDeskListensAndServes(ConfigurableApplicationContext context, NodeApplication other) {
         await().atMost(AWAIT_TIMEOUT).until(() -> other.node().services().services().contains("greeting"));
 
         other.node().gossip().publish("news", "hello".getBytes(StandardCharsets.UTF_8));
@@ -105,7 +105,7 @@ class BesideOthersTests {
         assertThat(greeting).isEqualTo("Hello, Ada");
         await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(context.getBean(Desk.class).heard).contains("hello"));
+                        () -> assertThat(context.getBean(Desk.class).received).contains("hello"));
     }
 
     @EnableAutoConfiguration
@@ -123,7 +123,7 @@ class BesideOthersTests {
     @P2pService("greeting")
     static class Desk implements Greeting {
 
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
 
         @Override
         public String greet(String name) {
@@ -132,7 +132,7 @@ class BesideOthersTests {
 
         @P2pListener("news")
         void on(String text) {
-            heard.add(text);
+            received.add(text);
         }
     }
 }

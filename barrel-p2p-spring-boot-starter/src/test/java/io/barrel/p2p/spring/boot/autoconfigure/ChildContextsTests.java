@@ -78,29 +78,29 @@ class ChildContextsTests {
         runner.run(parent -> new ApplicationContextRunner()
                 .withConfiguration(STARTER)
                 .withParent(parent)
-                .withBean("other", Hearing.class)
+                .withBean("other", RecordingBean.class)
                 .run(middle -> {
                     try (var child = child(middle, Desk.class)) {
                         assertThatDeskIsCalled(child);
-                        assertThat(middle.getBean("other", Hearing.class).heard).containsExactly("hello");
+                        assertThat(middle.getBean("other", RecordingBean.class).received).containsExactly("hello");
                     }
                     mock.broadcast("news", "again".getBytes(UTF_8));
-                    assertThat(middle.getBean("other", Hearing.class).heard).containsExactly("hello", "again");
+                    assertThat(middle.getBean("other", RecordingBean.class).received).containsExactly("hello", "again");
                 }));
     }
 
     @Test
     void siblingsReceiveIndependently() {
         runner.run(parent -> {
-            try (var one = child(parent, Hearing.class);
-                    var other = child(parent, Hearing.class)) {
+            try (var one = child(parent, RecordingBean.class);
+                    var other = child(parent, RecordingBean.class)) {
                 mock.broadcast("news", "hello".getBytes(UTF_8));
                 one.stop();
                 mock.broadcast("news", "again".getBytes(UTF_8));
 
                 assertThat(one.getId()).isNotEqualTo(other.getId());
                 assertThat(mock.subscribers).hasSize(1);
-                assertThat(other.getBean(Hearing.class).heard).containsExactly("hello", "again");
+                assertThat(other.getBean(RecordingBean.class).received).containsExactly("hello", "again");
             }
         });
     }
@@ -108,7 +108,7 @@ class ChildContextsTests {
     @Test
     void childThatIsStoppedAndStartedReceivesAgain() {
         runner.run(parent -> {
-            try (var child = child(parent, Hearing.class)) {
+            try (var child = child(parent, RecordingBean.class)) {
                 child.stop();
                 assertThat(mock.subscribers).isEmpty();
                 child.start();
@@ -120,19 +120,19 @@ class ChildContextsTests {
     /** As where the root context and that of the web server scan the same package. */
     @Test
     void beanThatParentAndChildBothHaveIsCalledOnceAsBefore(CapturedOutput output) {
-        runner.withBean("hearing", Hearing.class)
+        runner.withBean("recording", RecordingBean.class)
                 .withBean("handling", Handling.class)
                 .run(parent -> {
                     try (var child = new AnnotationConfigApplicationContext()) {
                         child.setParent(parent);
-                        child.registerBean("hearing", Hearing.class);
+                        child.registerBean("recording", RecordingBean.class);
                         child.registerBean("handling", Handling.class);
                         child.refresh();
                         mock.broadcast("news", "hello".getBytes(UTF_8));
 
-                        assertThat(parent.getBean(Hearing.class).heard).containsExactly("hello");
-                        assertThat(child.getBean(Hearing.class).heard).isEmpty();
-                        assertThat(output).contains("'hearing'").contains("'handling'");
+                        assertThat(parent.getBean(RecordingBean.class).received).containsExactly("hello");
+                        assertThat(child.getBean(RecordingBean.class).received).isEmpty();
+                        assertThat(output).contains("'recording'").contains("'handling'");
                     }
                 });
     }
@@ -177,7 +177,7 @@ class ChildContextsTests {
     @Test
     void beansOfAParentWithoutANodeAreNamedInTheLog(CapturedOutput output) {
         new ApplicationContextRunner()
-                .withBean("above", Hearing.class)
+                .withBean("above", RecordingBean.class)
                 .withBean("offering", Offering.class)
                 .run(parent -> runner.withParent(parent).run(child -> {
                     assertThat(mock.subscribers).isEmpty();
@@ -198,11 +198,11 @@ class ChildContextsTests {
                 attending = child.getBean(Attending.class);
                 mock.publish(UP);
 
-                assertThat(attending.heard).containsExactly(UP);
-                assertThat(grandchild.getBean(OtherAttending.class).heard).containsExactly(UP);
+                assertThat(attending.received).containsExactly(UP);
+                assertThat(grandchild.getBean(OtherAttending.class).received).containsExactly(UP);
             }
             mock.publish(UP);
-            assertThat(attending.heard).containsExactly(UP);
+            assertThat(attending.received).containsExactly(UP);
         });
     }
 
@@ -212,8 +212,8 @@ class ChildContextsTests {
             try (var child = child(parent, FailingFirst.class)) {
                 mock.publish(UP);
 
-                assertThat(child.getBean(FailingFirst.class).heard).containsExactly(UP);
-                assertThat(parent.getBean(Attending.class).heard).containsExactly(UP);
+                assertThat(child.getBean(FailingFirst.class).received).containsExactly(UP);
+                assertThat(parent.getBean(Attending.class).received).containsExactly(UP);
                 assertThat(output).containsOnlyOnce("A listener failed on " + UP);
             }
         });
@@ -229,9 +229,9 @@ class ChildContextsTests {
                 child.refresh();
                 mock.publish(UP);
 
-                assertThat(parent.getBean(Attending.class).heard).containsExactly(UP);
-                assertThat(child.getBean("attending", Attending.class).heard).isEmpty();
-                assertThat(child.getBean(OtherAttending.class).heard).containsExactly(UP);
+                assertThat(parent.getBean(Attending.class).received).containsExactly(UP);
+                assertThat(child.getBean("attending", Attending.class).received).isEmpty();
+                assertThat(child.getBean(OtherAttending.class).received).containsExactly(UP);
                 assertThat(output).contains("The beans [attending] of");
             }
         });
@@ -241,22 +241,22 @@ class ChildContextsTests {
     @Test
     void eventOfANewTypeReachesParentsAndChildrenOnce(CapturedOutput output) {
         Tide tide = new Tide("high");
-        runner.withBean("hearing", AllHearing.class)
+        runner.withBean("recording", AllEventsRecorder.class)
                 .withBean("boating", Boating.class)
                 .run(parent -> {
                     try (var child = new AnnotationConfigApplicationContext()) {
                         child.setParent(parent);
                         child.registerBean("boating", Boating.class);
-                        child.registerBean("other", AllHearing.class);
+                        child.registerBean("other", AllEventsRecorder.class);
                         child.refresh();
                         mock.publish(tide);
                         mock.publish(UP);
 
-                        assertThat(parent.getBean(AllHearing.class).heard).containsExactly(tide, UP);
-                        assertThat(parent.getBean(Boating.class).heard).containsExactly(tide);
-                        assertThat(child.getBean("boating", Boating.class).heard)
+                        assertThat(parent.getBean(AllEventsRecorder.class).received).containsExactly(tide, UP);
+                        assertThat(parent.getBean(Boating.class).received).containsExactly(tide);
+                        assertThat(child.getBean("boating", Boating.class).received)
                                 .isEmpty();
-                        assertThat(child.getBean(AllHearing.class).heard).containsExactly(tide, UP);
+                        assertThat(child.getBean(AllEventsRecorder.class).received).containsExactly(tide, UP);
                         assertThat(output).contains("The beans [boating] of");
                     }
                 });
@@ -272,7 +272,7 @@ class ChildContextsTests {
 
     private void assertThatDeskIsCalled(ApplicationContext context) {
         mock.broadcast("news", "hello".getBytes(UTF_8));
-        assertThat(context.getBean(Desk.class).heard).containsExactly("hello");
+        assertThat(context.getBean(Desk.class).received).containsExactly("hello");
         assertThat(mock.request("greeting", "Ada".getBytes(UTF_8)))
                 .isCompletedWithValueMatching(
                         reply -> UTF_8.decode(reply).toString().equals("Hello, Ada"));
@@ -289,41 +289,41 @@ class ChildContextsTests {
 
     static class Attending {
 
-        final List<P2pEvent> heard = new ArrayList<>();
+        final List<P2pEvent> received = new ArrayList<>();
 
         @EventListener
         void on(MemberUp event) {
-            heard.add(event);
+            received.add(event);
         }
     }
 
-    static class AllHearing {
+    static class AllEventsRecorder {
 
-        final List<NodeEvent> heard = new ArrayList<>();
+        final List<NodeEvent> received = new ArrayList<>();
 
         @EventListener
         void on(NodeEvent event) {
-            heard.add(event);
+            received.add(event);
         }
     }
 
     static class Boating {
 
-        final List<NodeEvent> heard = new ArrayList<>();
+        final List<NodeEvent> received = new ArrayList<>();
 
         @EventListener
         void on(Tide event) {
-            heard.add(event);
+            received.add(event);
         }
     }
 
     static class OtherAttending {
 
-        final List<P2pEvent> heard = new ArrayList<>();
+        final List<P2pEvent> received = new ArrayList<>();
 
         @EventListener
         void on(P2pEvent event) {
-            heard.add(event);
+            received.add(event);
         }
     }
 
@@ -336,13 +336,13 @@ class ChildContextsTests {
         }
     }
 
-    static class Hearing {
+    static class RecordingBean {
 
-        final List<String> heard = new ArrayList<>();
+        final List<String> received = new ArrayList<>();
 
         @P2pListener("news")
         void on(String text) {
-            heard.add(text);
+            received.add(text);
         }
     }
 
@@ -371,7 +371,7 @@ class ChildContextsTests {
     }
 
     @P2pService("greeting")
-    static class Desk extends Hearing {
+    static class Desk extends RecordingBean {
 
         @P2pHandler("greeting")
         public String greet(String name) {

@@ -169,7 +169,7 @@ class MetricsReferenceTests {
         }
 
         @P2pListener("news")
-        void hear() {}
+        void receive() {}
 
         @P2pListener("failing")
         void hearAndFail() {

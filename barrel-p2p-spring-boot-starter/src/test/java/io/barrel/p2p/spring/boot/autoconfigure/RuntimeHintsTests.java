@@ -67,7 +67,7 @@ class RuntimeHintsTests {
 
     @Test
     void methodsThatTakeBroadcastsAndMessagesCanBeCalled() {
-        assertHint(RuntimeHintsPredicates.reflection().onMethodInvocation(method("listen", Heard.class)));
+        assertHint(RuntimeHintsPredicates.reflection().onMethodInvocation(method("listen", Published.class)));
         assertHint(RuntimeHintsPredicates.reflection().onMethodInvocation(method("handle", Asked.class)));
         assertHint(RuntimeHintsPredicates.reflection().onMethodInvocation(method("all", Broadcast.class)));
     }
@@ -89,7 +89,7 @@ class RuntimeHintsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Heard.class, Asked.class, Answered.class, Want.class, Offer.class})
+    @ValueSource(classes = {Published.class, Asked.class, Answered.class, Want.class, Offer.class})
     void payloadsCanBeReadAndWrittenAsJson(Class<?> payload) {
         assertHint(RuntimeHintsPredicates.reflection().onConstructorInvocation(payload.getDeclaredConstructors()[0]));
         assertHint(
@@ -181,7 +181,7 @@ class RuntimeHintsTests {
     @Import({Desk.class, Offering.class})
     static class App {}
 
-    record Heard(String text) {}
+    record Published(String text) {}
 
     record Asked(String text) {}
 
@@ -208,8 +208,8 @@ class RuntimeHintsTests {
 
     static class Desk {
 
-        @P2pListener(topic = "heard")
-        void listen(Heard heard) {}
+        @P2pListener(topic = "published")
+        void listen(Published received) {}
 
         @P2pListener(topic = "all")
         void all(Broadcast broadcast) {}

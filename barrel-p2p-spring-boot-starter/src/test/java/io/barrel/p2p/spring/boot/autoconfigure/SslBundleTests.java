@@ -128,8 +128,8 @@ class SslBundleTests {
             Instant before = Instant.now();
             NodeCertificate second = write(lasting(Duration.ofDays(120)));
 
-            KeyRotated told = new KeyRotated(KeyRotated.Kind.CERTIFICATE, second.fingerprint());
-            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> node.events().contains(told));
+            KeyRotated expected = new KeyRotated(KeyRotated.Kind.CERTIFICATE, second.fingerprint());
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> node.events().contains(expected));
             assertThat(fingerprint(node)).isEqualTo(second.fingerprint());
             assertThat(secondsToExpiry(node)).isBetween(119.0 * 86_400, 120.0 * 86_400);
             await().atMost(LONG_AWAIT_TIMEOUT)

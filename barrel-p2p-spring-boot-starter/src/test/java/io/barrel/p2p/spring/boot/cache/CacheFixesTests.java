@@ -228,7 +228,7 @@ class CacheFixesTests {
                 .asString()
                 .contains("Check its CacheKeyWriter");
         assertThat(fixesWithWriter(product -> 7)).isEmpty();
-        assertThat(app.evictions.told).containsExactly(KeyHash.of("7"));
+        assertThat(app.evictions.sentKeys).containsExactly(KeyHash.of("7"));
     }
 
     @Test

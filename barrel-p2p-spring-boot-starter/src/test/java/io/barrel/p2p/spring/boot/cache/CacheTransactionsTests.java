@@ -69,7 +69,7 @@ class CacheTransactionsTests {
     void noNodeKeepsWhatItLoadedBetweenEvictionAndCommit() {
         inTransaction(status -> {
             here().evict("apple");
-            assertThat(nodes.get(0).told).isEmpty();
+            assertThat(nodes.get(0).sentKeys).isEmpty();
             there.get("apple", () -> "old");
             CompletableFuture.runAsync(() -> here().get("apple", () -> "old")).join();
             assertThat(here().get("apple")).as("for the transaction itself").isNull();

@@ -49,7 +49,7 @@ class CachedMethodsTests {
         database.put("apple", "1.30");
         assertThat(here.price("apple")).isEqualTo("1.20");
         assertThat(there.price("apple")).isEqualTo("1.20");
-        assertThat(nodes).allSatisfy(node -> assertThat(node.told).isEmpty());
+        assertThat(nodes).allSatisfy(node -> assertThat(node.sentKeys).isEmpty());
     }
 
     @Test
@@ -81,7 +81,7 @@ class CachedMethodsTests {
         database.put("apple", "1.30");
         assertThat(here.later("apple")).isCompletedWithValue("1.20");
         assertThat(here.mono("apple").block()).isEqualTo("1.20");
-        assertThat(nodes.get(0).told).isEmpty();
+        assertThat(nodes.get(0).sentKeys).isEmpty();
         there.changeAll();
         assertThat(here.later("apple")).isCompletedWithValue("1.30");
         assertThat(here.mono("apple").block()).isEqualTo("1.30");

@@ -63,12 +63,12 @@ final class CachingApplication {
 
     /** Asserts that the cache {@code prices} receives evictions, and sends each of its own once. */
     void assertEvictionsCross(Cache prices) {
-        evictions.told.clear();
+        evictions.sentKeys.clear();
         prices.get("apple", () -> 1);
         assertThat(prices.get("apple")).isNotNull();
         evictions.receive(new Eviction("prices", KeyHash.of("apple")));
         assertThat(prices.get("apple")).isNull();
         prices.evict("pear");
-        assertThat(evictions.told).containsExactly(KeyHash.of("pear"));
+        assertThat(evictions.sentKeys).containsExactly(KeyHash.of("pear"));
     }
 }

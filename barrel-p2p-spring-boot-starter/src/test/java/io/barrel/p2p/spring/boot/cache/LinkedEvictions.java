@@ -20,7 +20,7 @@ final class LinkedEvictions implements Evictions, EvictionBus {
     private final List<Consumer<Eviction>> subscribers = new CopyOnWriteArrayList<>();
 
     /** The evictions sent to other nodes: keys, and "all". */
-    final List<Object> told = new CopyOnWriteArrayList<>();
+    final List<Object> sentKeys = new CopyOnWriteArrayList<>();
 
     /** All that was published. */
     final List<Eviction> published = new CopyOnWriteArrayList<>();
@@ -77,7 +77,7 @@ final class LinkedEvictions implements Evictions, EvictionBus {
     @Override
     public void publish(List<Eviction> evictions) {
         KeyHash key = evictions.get(0).key();
-        told.add(key == null ? "all" : key);
+        sentKeys.add(key == null ? "all" : key);
         published.addAll(evictions);
         evictions.stream()
                 .filter(eviction -> !LEGACY_KEYS.equals(eviction.key()))

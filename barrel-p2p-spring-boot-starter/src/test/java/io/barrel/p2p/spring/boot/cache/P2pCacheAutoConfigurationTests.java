@@ -82,13 +82,13 @@ class P2pCacheAutoConfigurationTests {
     }
 
     private void assertEvictionsCross(ApplicationContext context) {
-        nodes.get(0).told.clear();
+        nodes.get(0).sentKeys.clear();
         cache(context, "prices").get("apple", () -> 1);
         assertThat(cache(context, "prices").get("apple")).isNotNull();
         nodes.get(0).receive(new Eviction("prices", KeyHash.of("apple")));
         assertThat(cache(context, "prices").get("apple")).isNull();
         cache(context, "prices").evict("pear");
-        assertThat(nodes.get(0).told).containsExactly(KeyHash.of("pear"));
+        assertThat(nodes.get(0).sentKeys).containsExactly(KeyHash.of("pear"));
         assertThat(context.getBean(P2pCaches.class).managers())
                 .singleElement()
                 .satisfies(manager -> assertThat(manager.caches())

@@ -376,12 +376,12 @@ class P2pCacheManagerTests {
         there().put("apple", 0);
         assertThat(here().putIfAbsent("apple", 1)).isNull();
         assertThat(there().get("apple")).isNull();
-        nodes.get(0).told.clear();
+        nodes.get(0).sentKeys.clear();
         assertThat(here().putIfAbsent("apple", 2))
                 .isNotNull()
                 .extracting(Cache.ValueWrapper::get)
                 .isEqualTo(1);
-        assertThat(nodes.get(0).told).isEmpty();
+        assertThat(nodes.get(0).sentKeys).isEmpty();
     }
 
     @Test

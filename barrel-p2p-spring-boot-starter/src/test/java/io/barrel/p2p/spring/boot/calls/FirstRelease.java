@@ -91,7 +91,7 @@ class FirstRelease {
         }
 
         @P2pListener(Orders.NAME)
-        void hear(Order order) {
+        void receive(Order order) {
             traffic.read("a broadcast", order);
         }
     }

@@ -108,9 +108,9 @@ class RollingUpgradeIT {
                             .size()
                     == INSTANCES;
         });
-        Subscription heard =
+        Subscription received =
                 observer.context.getBean(Gossip.class).subscribe(Orders.NAME, broadcast -> orders.incrementAndGet());
         await().atMost(LONG_AWAIT_TIMEOUT).until(() -> orders.get() >= ORDERS);
-        heard.close();
+        received.close();
     }
 }

@@ -129,7 +129,7 @@ class SecondRelease {
         }
 
         @P2pListener(Orders.NAME)
-        void hear(Order order) {
+        void receive(Order order) {
             traffic.read("a broadcast", order);
         }
     }

@@ -113,8 +113,8 @@ class JdbcFenceH2Tests extends JdbcFenceContract {
             node.start();
             Candidacy candidacy = node.leaders().campaign("rollup");
             Leadership first = next(candidacy);
-            Fence unheard = new Fence(first.fence().term() + 1, NodeId.of("unheard@test"));
-            fence.run(unheard, "rollup", () -> {});
+            Fence unknown = new Fence(first.fence().term() + 1, NodeId.of("unheard@test"));
+            fence.run(unknown, "rollup", () -> {});
 
             assertThatExceptionOfType(StaleFenceException.class).isThrownBy(() -> fence.run(first, "rollup", () -> {}));
 

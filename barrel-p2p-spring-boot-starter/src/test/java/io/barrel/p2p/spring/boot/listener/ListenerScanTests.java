@@ -47,11 +47,11 @@ class ListenerScanTests {
         broken.setLazyInit(true);
         runner.withInitializer(
                         context -> ((GenericApplicationContext) context).registerBeanDefinition("broken", broken))
-                .withBean(Heard.class)
+                .withBean(Recorder.class)
                 .run(context -> {
                     assertThat(context).hasNotFailed();
                     mock.broadcast("scoped", "hello".getBytes(UTF_8));
-                    assertThat(context.getBean(Heard.class).got).containsExactly("hello");
+                    assertThat(context.getBean(Recorder.class).got).containsExactly("hello");
                 });
     }
 
@@ -88,11 +88,11 @@ class ListenerScanTests {
                     context.getBeanFactory().registerScope("thread", new SimpleThreadScope());
                     new AnnotatedBeanDefinitionReader((GenericApplicationContext) context).register(bean);
                 })
-                .withBean(Heard.class)
+                .withBean(Recorder.class)
                 .run(context -> {
                     mock.broadcast("scoped", "hello".getBytes(UTF_8));
                     assertThat(context.getBean(Taker.class).taken()).containsExactly("hello");
-                    assertThat(context.getBean(Heard.class).got).containsExactly("hello");
+                    assertThat(context.getBean(Recorder.class).got).containsExactly("hello");
                 });
     }
 
@@ -142,7 +142,7 @@ class ListenerScanTests {
     @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.INTERFACES)
     static class ByInterface extends ByClass {}
 
-    static class Heard {
+    static class Recorder {
 
         final List<String> got = new ArrayList<>();
 

@@ -51,7 +51,7 @@ class AfterCommitSynchronizationTests {
     private final List<String> sent = new ArrayList<>();
 
     @BeforeEach
-    void hear() {
+    void receive() {
         given(mock.gossip.publish(any(), any(ByteBuffer.class))).willAnswer(call -> send(call.getArgument(1)));
         given(mock.messaging.send(any(), any(), any())).willAnswer(call -> send(call.getArgument(2)));
     }

@@ -31,7 +31,7 @@ class DropProblemTests extends ProblemRows {
         final List<Price> received = new ArrayList<>();
 
         @P2pListener("prices")
-        void hear(Price price) {
+        void receive(Price price) {
             received.add(price);
         }
 
@@ -137,7 +137,7 @@ class DropProblemTests extends ProblemRows {
         absentOn(a);
         repeat(() -> template.publish("prices", "secret"));
         repeat(() -> template.send(A, "prices", "secret"));
-        assertThat(begins("warning", "listener:prices")).contains("100 dropped messages", "Receiver.hear");
+        assertThat(begins("warning", "listener:prices")).contains("100 dropped messages", "Receiver.receive");
         assertThat(counted(a, "handler")).isEqualTo(100);
         assertThat(cluster.log.alarms())
                 .hasSize(2)

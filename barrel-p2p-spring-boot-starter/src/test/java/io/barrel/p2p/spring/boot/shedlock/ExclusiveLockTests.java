@@ -31,7 +31,7 @@ class ExclusiveLockTests {
 
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
     private final Database database = new Database(dataSource, () -> "shop");
-    private final Set<Integer> cutOff = new HashSet<>();
+    private final Set<Integer> partitioned = new HashSet<>();
     private final LockCluster cluster = new LockCluster(LockCluster.builder(3)
             .configure((node, index) -> node.with(LeaseConfig.builder()
                     .arbiter(arbiter(index))
@@ -42,7 +42,7 @@ class ExclusiveLockTests {
         DataSource network = new DelegatingDataSource(dataSource) {
             @Override
             public Connection getConnection() throws SQLException {
-                if (cutOff.contains(index)) {
+                if (partitioned.contains(index)) {
                     throw new SQLException("the database is down");
                 }
                 return super.getConnection();
@@ -96,7 +96,7 @@ class ExclusiveLockTests {
 
     @Test
     void nodeWithoutTheDatabaseGetsNoLockAndLeavesItToOthers() {
-        cutOff.add(0);
+        partitioned.add(0);
 
         cluster.assertLocked(cluster.node(0));
         cluster.assertLocked(cluster.node(0));
@@ -105,7 +105,7 @@ class ExclusiveLockTests {
         cluster.assertFree(cluster.node(1));
         assertThat(cluster.node(0).events(LeaseUnavailable.class))
                 .containsExactly(new LeaseUnavailable("lock:job", "arbiter_failed"));
-        cutOff.clear();
+        partitioned.clear();
         cluster.assertFree(cluster.node(0));
     }
 

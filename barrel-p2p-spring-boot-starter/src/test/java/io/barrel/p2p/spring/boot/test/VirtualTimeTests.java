@@ -82,9 +82,9 @@ class VirtualTimeTests {
         cluster.awaitConnected();
 
         peer.p2p().gossip().publish("prices", UTF_8.encode("apples 7"));
-        cluster.await(() -> !shop.heard().isEmpty(), PATIENCE);
+        cluster.await(() -> !shop.received().isEmpty(), PATIENCE);
 
-        assertThat(shop.heard()).containsExactly("apples 7");
+        assertThat(shop.received()).containsExactly("apples 7");
     }
 
     @Test
@@ -103,19 +103,19 @@ class VirtualTimeTests {
     void otherThreadsAreServedWhenTimePasses(@Autowired Gossip gossip) {
         TestNode peer = cluster.add();
         cluster.awaitConnected();
-        List<String> heard = new ArrayList<>();
+        List<String> received = new ArrayList<>();
         peer.p2p()
                 .gossip()
                 .subscribe(
                         "orders",
-                        broadcast -> heard.add(UTF_8.decode(broadcast.payload()).toString()));
+                        broadcast -> received.add(UTF_8.decode(broadcast.payload()).toString()));
 
         CompletableFuture.runAsync(() -> gossip.publish("orders", UTF_8.encode("one")))
                 .join();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
         cluster.advance(Duration.ofSeconds(1));
 
-        assertThat(heard).containsExactly("one");
+        assertThat(received).containsExactly("one");
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -139,12 +139,12 @@ class VirtualTimeTests {
 
     static class Shop {
 
-        private final List<String> heard = new ArrayList<>();
+        private final List<String> received = new ArrayList<>();
         private int rolledUp;
 
         @P2pListener("prices")
         void price(String price) {
-            heard.add(price);
+            received.add(price);
         }
 
         @P2pHandler("stock")
@@ -152,8 +152,8 @@ class VirtualTimeTests {
             return "3 " + item;
         }
 
-        List<String> heard() {
-            return heard;
+        List<String> received() {
+            return received;
         }
 
         int rolledUp() {

@@ -93,11 +93,11 @@ public class Shop {
     @Component
     public static class Desk {
 
-        final List<Order> heard = new CopyOnWriteArrayList<>();
+        final List<Order> received = new CopyOnWriteArrayList<>();
 
         @P2pListener("orders")
         void on(@Valid Order order) {
-            heard.add(order);
+            received.add(order);
         }
 
         @P2pHandler("checked")

@@ -79,7 +79,7 @@ class ValidationTests {
         template.publish("orders", BAD);
         template.publish("orders", GOOD);
 
-        await().untilAsserted(() -> assertThat(desk.heard).containsExactly(GOOD));
+        await().untilAsserted(() -> assertThat(desk.received).containsExactly(GOOD));
         assertThat(output)
                 .contains("Skipped a broadcast to orders", "order.pieces must be greater than 0")
                 .doesNotContain("hidden");

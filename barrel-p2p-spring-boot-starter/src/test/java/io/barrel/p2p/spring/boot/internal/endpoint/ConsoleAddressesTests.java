@@ -32,8 +32,8 @@ class ConsoleAddressesTests {
         "https://ops.example/orders/p2p, https://ops.example/orders/p2p",
         "http://[2001:db8::7]:81/p2p, http://[2001:db8::7]:81/p2p"
     })
-    void metadataTellsWhereTheConsoleIs(String told, String address) {
-        assertThat(of(MemberStatus.ALIVE, "10.0.0.2", told, null)).isEqualTo(address);
+    void metadataTellsWhereTheConsoleIs(String advertised, String address) {
+        assertThat(of(MemberStatus.ALIVE, "10.0.0.2", advertised, null)).isEqualTo(address);
     }
 
     @Test
@@ -53,8 +53,8 @@ class ConsoleAddressesTests {
                 "ftp://host/",
                 "/actuator/p2p"
             })
-    void whatIsNoPlainAddressIsNone(String told) {
-        assertThat(of(MemberStatus.ALIVE, "10.0.0.2", told, null)).isNull();
+    void whatIsNoPlainAddressIsNone(String advertised) {
+        assertThat(of(MemberStatus.ALIVE, "10.0.0.2", advertised, null)).isNull();
     }
 
     @Test
@@ -93,8 +93,8 @@ class ConsoleAddressesTests {
     }
 
     private @Nullable String of(
-            MemberStatus status, String host, @Nullable String told, @Nullable Map<String, String> web) {
-        Map<String, String> metadata = told == null ? Map.of() : Map.of(ConsoleAddresses.KEY, told);
+            MemberStatus status, String host, @Nullable String advertised, @Nullable Map<String, String> web) {
+        Map<String, String> metadata = advertised == null ? Map.of() : Map.of(ConsoleAddresses.KEY, advertised);
         return consoles.of(
                 new Member(NODE, 1, status, new PeerAddress(host, 9100), metadata, Instant.EPOCH, null, null), web);
     }

@@ -13,7 +13,7 @@ import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import io.barrel.p2p.spring.boot.service.P2pService;
-import io.barrel.p2p.spring.unscanned.Hearing;
+import io.barrel.p2p.spring.unscanned.RecordingBean;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -77,8 +77,8 @@ class MethodKindsTests {
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
 
-                    assertThat(text(mock.request("heard", new byte[0]))).isEqualTo("[\"hello\"]");
-                    assertThat(text(mock.services.call("hearing", "{\"method\":\"heard\",\"arguments\":[]}")))
+                    assertThat(text(mock.request("received", new byte[0]))).isEqualTo("[\"hello\"]");
+                    assertThat(text(mock.services.call("recording", "{\"method\":\"received\",\"arguments\":[]}")))
                             .isEqualTo("[\"hello\"]");
                     assertThat(output)
                             .contains("WithFinalMethods.on of bean", "runs without a transaction or other advice")
@@ -92,7 +92,7 @@ class MethodKindsTests {
                 .withBean(InAnotherPackage.class)
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
-                    assertThat(context.getBean(InAnotherPackage.class).heard()).containsExactly("hello");
+                    assertThat(context.getBean(InAnotherPackage.class).received()).containsExactly("hello");
                 });
     }
 
@@ -102,10 +102,10 @@ class MethodKindsTests {
                 .withUserConfiguration(Refreshed.class)
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
-                    assertThat(text(mock.request("heard", new byte[0]))).isEqualTo("[\"hello\"]");
+                    assertThat(text(mock.request("received", new byte[0]))).isEqualTo("[\"hello\"]");
                     context.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
                             .refreshAll();
-                    assertThat(text(mock.request("heard", new byte[0]))).isEqualTo("[]");
+                    assertThat(text(mock.request("received", new byte[0]))).isEqualTo("[]");
                 });
     }
 
@@ -116,7 +116,7 @@ class MethodKindsTests {
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
                     await().untilAsserted(() ->
-                            assertThat(context.getBean(WithAsync.class).heard()).containsExactly("hello"));
+                            assertThat(context.getBean(WithAsync.class).received()).containsExactly("hello"));
                     await().until(() -> mock.request("greeting", "Ada".getBytes(UTF_8))
                             .toCompletableFuture()
                             .thenApply(reply -> UTF_8.decode(reply).toString())
@@ -183,8 +183,8 @@ class MethodKindsTests {
     void factoryBeanAndWhatItMakesAreBothCalled() {
         runner.withBean("made", Factory.class).run(context -> {
             mock.broadcast("news", "hello".getBytes(UTF_8));
-            assertThat(context.getBean("made", Heard.class).heard).containsExactly("hello");
-            assertThat(context.getBean("&made", Factory.class).heard).containsExactly("hello");
+            assertThat(context.getBean("made", Recorder.class).received).containsExactly("hello");
+            assertThat(context.getBean("&made", Factory.class).received).containsExactly("hello");
         });
     }
 
@@ -194,7 +194,7 @@ class MethodKindsTests {
                 .withBean("made", Factory.class)
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
-                    assertThat(context.getBean("&made", Factory.class).heard).containsExactly("hello");
+                    assertThat(context.getBean("&made", Factory.class).received).containsExactly("hello");
                 });
     }
 
@@ -285,30 +285,30 @@ class MethodKindsTests {
     @EnableAsync(proxyTargetClass = true)
     static class Asynchronous {}
 
-    static class Heard {
+    static class Recorder {
 
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
 
         @P2pListener("news")
         public void on(String text) {
-            heard.add(text);
+            received.add(text);
         }
     }
 
-    @P2pService("hearing")
+    @P2pService("recording")
     @ConcurrencyLimit(1)
     static class WithFinalMethods {
 
-        private final List<String> heard = new CopyOnWriteArrayList<>();
+        private final List<String> received = new CopyOnWriteArrayList<>();
 
         @P2pListener("news")
         final void on(String text) {
-            heard.add(text);
+            received.add(text);
         }
 
-        @P2pHandler("heard")
-        public final List<String> heard() {
-            return heard;
+        @P2pHandler("received")
+        public final List<String> received() {
+            return received;
         }
     }
 
@@ -321,7 +321,7 @@ class MethodKindsTests {
         public void retried() {}
     }
 
-    static class InAnotherPackage extends Hearing {
+    static class InAnotherPackage extends RecordingBean {
 
         @Retryable
         public void retried() {}
@@ -339,16 +339,16 @@ class MethodKindsTests {
 
     static class WithAsync {
 
-        private final List<String> heard = new CopyOnWriteArrayList<>();
+        private final List<String> received = new CopyOnWriteArrayList<>();
 
-        public List<String> heard() {
-            return heard;
+        public List<String> received() {
+            return received;
         }
 
         @Async
         @P2pListener("news")
         public void on(String text) {
-            heard.add(text);
+            received.add(text);
         }
 
         @Async
@@ -427,16 +427,16 @@ class MethodKindsTests {
         }
     }
 
-    static class Factory extends Heard implements FactoryBean<Heard> {
+    static class Factory extends Recorder implements FactoryBean<Recorder> {
 
         @Override
-        public Heard getObject() {
-            return new Heard();
+        public Recorder getObject() {
+            return new Recorder();
         }
 
         @Override
         public Class<?> getObjectType() {
-            return Heard.class;
+            return Recorder.class;
         }
     }
 
@@ -445,7 +445,7 @@ class MethodKindsTests {
 
         @Bean
         @Nullable
-        Heard nothing() {
+        Recorder nothing() {
             return null;
         }
     }

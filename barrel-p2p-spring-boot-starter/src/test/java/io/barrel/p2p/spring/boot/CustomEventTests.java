@@ -23,7 +23,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.event.EventListener;
 
 /** A replicated state publishes its own event to the application, which no other class needs to know. */
-class EventOfAPartTests {
+class CustomEventTests {
 
     private static final Tide TIDE = new Tide("high");
 
@@ -50,7 +50,7 @@ class EventOfAPartTests {
     @SuppressWarnings("unchecked")
     private static void make(RevocationReplica part, Effects<?, ?, ?> effects) {
         given(part.name()).willReturn(RevocationReplica.NAME);
-        willAnswer(told -> {
+        willAnswer(invocation -> {
                     ((Effects<?, ?, StateOutput>) effects).emit(new StateOutput.Emit(TIDE));
                     return null;
                 })

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work that somebody with a key and the cookie gives the node: messages to nobody, replies he does not read, routes, packets. */
 @Tag("long")
-class BurdenAttackTests {
+class ExhaustionAttackTests {
 
     private static final NodeId MALLORY = NodeId.of("mallory@test");
     private static final NodeId NOBODY = NodeId.of("nobody@test");
@@ -82,7 +82,7 @@ class BurdenAttackTests {
         }
         mallory.send(1, flood.toByteArray());
 
-        mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        mallory.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         fixture.assertUnharmed("mallory");
     }
 
@@ -134,7 +134,7 @@ class BurdenAttackTests {
                 .toList();
         mallory.send(relay(new RelayMessage.Request(1, NOBODY, 5, visited)));
 
-        mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        mallory.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         assertThat(fixture.isLinked(fixture.peer.name)).isTrue();
         fixture.assertUnharmed("mallory");
     }
@@ -144,7 +144,7 @@ class BurdenAttackTests {
         Route forged = new Route(List.of(NOBODY, fixture.node.name, fixture.peer.name));
         mallory.send(relay(new RelayMessage.Packet(forged, 1, ByteBuffer.allocate(100))));
 
-        mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
+        mallory.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         fixture.assertUnharmed("mallory");
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Full nodes with small heaps under virtual time: what becomes of tombstones and expired values when room is short. */
 @Tag("long")
-class TombstoneRoomTests {
+class TombstoneCapacityTests {
 
     /** For 600 kB of data. About 300 tombstones of these tests fit into their own part, and 1,350 more into that of the data. */
     private static final long HEAP = 1_500_000;

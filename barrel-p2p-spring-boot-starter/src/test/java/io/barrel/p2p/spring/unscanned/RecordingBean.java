@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Has a method that no class of another package can override, and so no proxy. */
-public abstract class Hearing {
+public abstract class RecordingBean {
 
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
 
     @P2pListener("news")
     void on(String text) {
-        heard.add(text);
+        received.add(text);
     }
 
-    public List<String> heard() {
-        return heard;
+    public List<String> received() {
+        return received;
     }
 }
