@@ -73,11 +73,11 @@ public final class ByzantineRuntime implements NodeRuntime {
 
     /** Runs a task on the loop of the node, which has started. */
     public void onLoop(Runnable task) {
-        Loop of = loop;
-        if (of == null) {
+        Loop current = loop;
+        if (current == null) {
             throw new IllegalStateException("the node has not started");
         }
-        of.execute(task);
+        current.execute(task);
     }
 
     /** Runs a task on the loop, or on the threads with a purpose such as {@code handlers}. */

@@ -78,8 +78,8 @@ public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope,
 
     @Override
     public void emit(StateOutput output) {
-        if (output instanceof StateOutput.CommandCompleted answered) {
-            answer = answered.result();
+        if (output instanceof StateOutput.CommandCompleted completed) {
+            answer = completed.result();
         } else if (output instanceof StateOutput.Emit emit) {
             listener.accept(emit.event());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {

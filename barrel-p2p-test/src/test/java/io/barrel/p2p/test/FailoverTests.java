@@ -54,9 +54,9 @@ class FailoverTests {
 
     private List<TestNode> leaders(List<TestNode> among) {
         return candidacies.entrySet().stream()
-                .filter(of -> among.contains(of.getKey()))
-                .filter(of ->
-                        of.getValue().leadership().filter(Leadership::isHeld).isPresent())
+                .filter(entry -> among.contains(entry.getKey()))
+                .filter(entry ->
+                        entry.getValue().leadership().filter(Leadership::isHeld).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -67,8 +67,8 @@ class FailoverTests {
         return others;
     }
 
-    private static MemberStatus status(TestNode on, TestNode of) {
-        return on.p2p().roster().member(of.name()).orElseThrow().status();
+    private static MemberStatus status(TestNode on, TestNode member) {
+        return on.p2p().roster().member(member.name()).orElseThrow().status();
     }
 
     private void assertNoneWasMarkedDead() {

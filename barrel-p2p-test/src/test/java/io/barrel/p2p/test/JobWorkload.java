@@ -198,11 +198,11 @@ final class JobWorkload implements SimProtocols.Listener {
 
         @Override
         public CompletableFuture<CommandResult> submit(StateCommand command) {
-            Run of = atWork ? run : null;
-            Duration after = of == null ? Duration.ofMillis(1) : takes;
+            Run current = atWork ? run : null;
+            Duration after = current == null ? Duration.ofMillis(1) : takes;
             cluster.protocols().later(node, incarnation, after, () -> {
-                if (of != null) {
-                    of.ended = cluster.now();
+                if (current != null) {
+                    current.ended = cluster.now();
                 }
                 cluster.protocols().inject(node, new NodeInput.Execute(command));
             });

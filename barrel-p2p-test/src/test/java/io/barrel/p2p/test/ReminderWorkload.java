@@ -205,12 +205,12 @@ public final class ReminderWorkload implements SimProtocols.Listener {
 
         @Override
         public CompletableFuture<CommandResult> submit(StateCommand command) {
-            Run of = run;
+            Run current = run;
             CompletableFuture<CommandResult> answer = new CompletableFuture<>();
             open.put(command, answer);
-            cluster.protocols().later(node, incarnation, of == null ? Duration.ofMillis(1) : takes, () -> {
-                if (of != null) {
-                    of.ended = cluster.now();
+            cluster.protocols().later(node, incarnation, current == null ? Duration.ofMillis(1) : takes, () -> {
+                if (current != null) {
+                    current.ended = cluster.now();
                 }
                 cluster.protocols().inject(node, new NodeInput.Execute(command));
             });

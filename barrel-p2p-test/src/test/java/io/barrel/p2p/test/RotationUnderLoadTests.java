@@ -61,8 +61,8 @@ class RotationUnderLoadTests {
         return status(node).identity().publicKey();
     }
 
-    private static Pin pin(TestNode at, TestNode of) {
-        return at.p2p().trustStore().find(of.name()).orElseThrow();
+    private static Pin pin(TestNode at, TestNode peer) {
+        return at.p2p().trustStore().find(peer.name()).orElseThrow();
     }
 
     private static List<TestNode> others(QuicCluster cluster, TestNode node) {
@@ -148,16 +148,16 @@ class RotationUnderLoadTests {
         }
     }
 
-    private static AuthenticationFailed refusal(QuicCluster cluster, TestNode at, NodeId of) {
-        cluster.await(() -> at.events().stream().anyMatch(event -> isRefusal(event, of)), TIMEOUT);
+    private static AuthenticationFailed refusal(QuicCluster cluster, TestNode at, NodeId peer) {
+        cluster.await(() -> at.events().stream().anyMatch(event -> isRefusal(event, peer)), TIMEOUT);
         return at.events().stream()
-                .filter(event -> isRefusal(event, of))
+                .filter(event -> isRefusal(event, peer))
                 .map(AuthenticationFailed.class::cast)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static boolean isRefusal(Object event, NodeId of) {
-        return event instanceof AuthenticationFailed failed && of.equals(failed.node());
+    private static boolean isRefusal(Object event, NodeId peer) {
+        return event instanceof AuthenticationFailed failed && peer.equals(failed.node());
     }
 }

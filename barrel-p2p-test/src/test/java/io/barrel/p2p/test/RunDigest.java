@@ -27,12 +27,12 @@ final class RunDigest {
     }
 
     void add(long now, int node, ProtocolInput input) {
-        if (input instanceof NodeInput.OfMembership of) {
-            add(now, node, of.input());
+        if (input instanceof NodeInput.OfMembership membershipInput) {
+            add(now, node, membershipInput.input());
             return;
         }
-        if (input instanceof NodeInput.Received received && received.message() instanceof MembershipMessage of) {
-            add(now, node, new MembershipInput.Received(received.from(), of));
+        if (input instanceof NodeInput.Received received && received.message() instanceof MembershipMessage membershipMessage) {
+            add(now, node, new MembershipInput.Received(received.from(), membershipMessage));
             return;
         }
         mix(now);
@@ -50,11 +50,11 @@ final class RunDigest {
     private void mix(ProtocolMessage message) {
         if (message instanceof GossipFrame gossip) {
             mix(gossip.edge());
-            GossipMessage of = gossip.message();
+            GossipMessage gossipMessage = gossip.message();
             mix(
-                    of instanceof GossipMessage.Push push
+                    gossipMessage instanceof GossipMessage.Push push
                             ? push.id().hashCode()
-                            : of.getClass().getSimpleName().hashCode());
+                            : gossipMessage.getClass().getSimpleName().hashCode());
         } else if (message instanceof ReplicaFrame replica) {
             mix(replica.message().getClass().getSimpleName().hashCode());
         } else if (message instanceof MembershipMessage

@@ -90,8 +90,8 @@ public final class ScaleDown implements SimProtocols.Listener {
             (down.left() ? left : dead)
                     .computeIfAbsent(index, key -> new TreeMap<>())
                     .putIfAbsent(down.node(), cluster.now());
-        } else if (event instanceof MemberSuspected of) {
-            suspected.computeIfAbsent(index, key -> new HashSet<>()).add(of.node());
+        } else if (event instanceof MemberSuspected suspicion) {
+            suspected.computeIfAbsent(index, key -> new HashSet<>()).add(suspicion.node());
         }
     }
 

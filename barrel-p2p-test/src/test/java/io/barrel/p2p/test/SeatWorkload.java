@@ -69,39 +69,39 @@ public final class SeatWorkload implements SimProtocols.Listener {
 
     @Override
     public void notified(int node, StateNotice notice) {
-        if (!(notice instanceof SeatNotice of) || !of.group().equals(group)) {
+        if (!(notice instanceof SeatNotice seatNotice) || !seatNotice.group().equals(group)) {
             return;
         }
         Map<Integer, Fence> here = held.computeIfAbsent(node, key -> new TreeMap<>());
-        if (of instanceof SeatNotice.Granted) {
+        if (seatNotice instanceof SeatNotice.Granted) {
             grants++;
             held.forEach((other, seats) -> {
-                if (other != node && seats.containsKey(of.seat())) {
-                    overlaps.add("seat " + of.seat() + " of " + other + " and " + node);
+                if (other != node && seats.containsKey(seatNotice.seat())) {
+                    overlaps.add("seat " + seatNotice.seat() + " of " + other + " and " + node);
                 }
             });
-            Fence before = greatest.get(of.seat());
-            if (before != null && before.compareTo(of.fence()) >= 0) {
-                backwards.add("seat " + of.seat() + ": " + of.fence() + " after " + before);
+            Fence before = greatest.get(seatNotice.seat());
+            if (before != null && before.compareTo(seatNotice.fence()) >= 0) {
+                backwards.add("seat " + seatNotice.seat() + ": " + seatNotice.fence() + " after " + before);
             }
-            greatest.merge(of.seat(), of.fence(), (one, two) -> one.compareTo(two) < 0 ? two : one);
-            Fence own = ownGreatest.put(node + " " + of.seat(), of.fence());
-            if (own != null && own.compareTo(of.fence()) >= 0) {
-                ownBackwards.add("seat " + of.seat() + " of " + node + ": " + of.fence() + " after " + own);
+            greatest.merge(seatNotice.seat(), seatNotice.fence(), (one, two) -> one.compareTo(two) < 0 ? two : one);
+            Fence own = ownGreatest.put(node + " " + seatNotice.seat(), seatNotice.fence());
+            if (own != null && own.compareTo(seatNotice.fence()) >= 0) {
+                ownBackwards.add("seat " + seatNotice.seat() + " of " + node + ": " + seatNotice.fence() + " after " + own);
             }
-            Long free = freeSince.remove(of.seat());
+            Long free = freeSince.remove(seatNotice.seat());
             if (free != null) {
                 gaps.add(cluster.now() - free);
             }
-            here.put(of.seat(), of.fence());
-        } else if (of instanceof SeatNotice.Releasing) {
+            here.put(seatNotice.seat(), seatNotice.fence());
+        } else if (seatNotice instanceof SeatNotice.Releasing) {
             NodeInput released =
-                    new NodeInput.Execute(new ClaimCommand.ReleasedAll(group, Map.of(of.seat(), of.fence())));
+                    new NodeInput.Execute(new ClaimCommand.ReleasedAll(group, Map.of(seatNotice.seat(), seatNotice.fence())));
             cluster.protocols().injectLater(node, released, Duration.ofMillis(20));
-        } else if (of instanceof SeatNotice.Lost lost) {
+        } else if (seatNotice instanceof SeatNotice.Lost lost) {
             losses.add(lost.reason());
-            here.remove(of.seat());
-            freeSince.put(of.seat(), cluster.now());
+            here.remove(seatNotice.seat());
+            freeSince.put(seatNotice.seat(), cluster.now());
         }
     }
 
@@ -159,18 +159,18 @@ public final class SeatWorkload implements SimProtocols.Listener {
     List<String> contradictions(int seats, List<Integer> nodes) {
         List<String> found = new ArrayList<>();
         for (int seat = 0; seat < seats; seat++) {
-            int of = seat;
-            List<Integer> holders = holders(of);
+            int seatNumber = seat;
+            List<Integer> holders = holders(seatNumber);
             if (holders.size() != 1) {
-                found.add("seat " + of + " of " + group + " is held by " + holders);
+                found.add("seat " + seatNumber + " of " + group + " is held by " + holders);
                 continue;
             }
-            Fence fence = held.getOrDefault(holders.get(0), Map.of()).get(of);
+            Fence fence = held.getOrDefault(holders.get(0), Map.of()).get(seatNumber);
             nodes.stream()
                     .filter(node -> !Objects.equals(
-                            cluster.protocols().claims(node).group(group).holder(of), fence))
-                    .forEach(node -> found.add("n" + node + " takes seat " + of + " of " + group + " to be held by "
-                            + cluster.protocols().claims(node).group(group).holder(of) + ", not " + fence));
+                            cluster.protocols().claims(node).group(group).holder(seatNumber), fence))
+                    .forEach(node -> found.add("n" + node + " takes seat " + seatNumber + " of " + group + " to be held by "
+                            + cluster.protocols().claims(node).group(group).holder(seatNumber) + ", not " + fence));
         }
         return found;
     }

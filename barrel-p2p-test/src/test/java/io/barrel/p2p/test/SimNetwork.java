@@ -446,14 +446,14 @@ final class SimNetwork {
         round = round(message);
         if (node.nodeMachine() != null) {
             input(node, new NodeInput.Received(from.peer(), message));
-        } else if (message instanceof MembershipMessage of) {
-            input(node, new MembershipInput.Received(from.peer(), of));
+        } else if (message instanceof MembershipMessage membershipMessage) {
+            input(node, new MembershipInput.Received(from.peer(), membershipMessage));
         }
     }
 
     /** The number of hops of a broadcast; for any other message, that of the last broadcast. */
     private int round(ProtocolMessage message) {
-        return message instanceof GossipFrame of && of.message() instanceof GossipMessage.Push push
+        return message instanceof GossipFrame frame && frame.message() instanceof GossipMessage.Push push
                 ? push.round()
                 : round;
     }

@@ -65,13 +65,13 @@ public final class Claims implements Capability {
      * @param fit whether the application can do the work, asked every few seconds; null if it always can
      */
     public void join(String group, ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {
-        Joined of = new Joined(options, fit, listener, new AtomicInteger());
-        joined.put(group, of);
-        enter(group, of);
+        Joined participation = new Joined(options, fit, listener, new AtomicInteger());
+        joined.put(group, participation);
+        enter(group, participation);
     }
 
-    private void enter(String group, Joined of) {
-        submit(new ClaimCommand.Enter(group, of.options(), of.fit() != null));
+    private void enter(String group, Joined participation) {
+        submit(new ClaimCommand.Enter(group, participation.options(), participation.fit() != null));
     }
 
     /** Leaves a group, and does not enter it again when the node restarts. */
@@ -82,16 +82,16 @@ public final class Claims implements Capability {
 
     /** As {@link #quit(String)}, unless the group was joined again with another listener. */
     public CompletableFuture<Void> quit(String group, SeatListener listener) {
-        Joined of = joined.get(group);
-        return of != null && of.listener().equals(listener) && joined.remove(group, of)
+        Joined participation = joined.get(group);
+        return participation != null && participation.listener().equals(listener) && joined.remove(group, participation)
                 ? pause(group)
                 : CompletableFuture.completedFuture(null);
     }
 
     /** As {@link #pause(String)}, unless the group was joined again with another listener. */
     public CompletableFuture<Void> pause(String group, SeatListener listener) {
-        Joined of = joined.get(group);
-        return of != null && of.listener().equals(listener) ? pause(group) : CompletableFuture.completedFuture(null);
+        Joined participation = joined.get(group);
+        return participation != null && participation.listener().equals(listener) ? pause(group) : CompletableFuture.completedFuture(null);
     }
 
     /** Takes no more seats of a group. Each seat of this node is handed over when it is {@link #released}. */
@@ -191,29 +191,29 @@ public final class Claims implements Capability {
 
     /** A group, as this node knows it. */
     public GroupView group(String group) {
-        RunningNode of = live;
-        return of == null ? GroupView.NONE : of.view().group(group);
+        RunningNode node = live;
+        return node == null ? GroupView.NONE : node.view().group(group);
     }
 
     /** As {@link ClaimView#vacancyMillis}; zero while the node is stopped. */
     public Duration vacancy(GroupView group) {
-        RunningNode of = live;
+        RunningNode node = live;
         return Duration.ofMillis(
-                of == null ? 0 : of.view().vacancyMillis(group, of.node().now()));
+                node == null ? 0 : node.view().vacancyMillis(group, node.node().now()));
     }
 
     /** The groups that this node knows. */
     public Set<String> groups() {
-        RunningNode of = live;
-        return of == null ? Set.of() : of.view().groups();
+        RunningNode node = live;
+        return node == null ? Set.of() : node.view().groups();
     }
 
     /** Whether the node runs, and has not just paused. */
     public boolean isResponsive() {
-        RunningNode of = live;
-        return of != null
-                && !of.node().isTimeInDoubt()
-                && of.view().pauseDetector().isFresh(of.node().now(), of.node().wallMillis());
+        RunningNode node = live;
+        return node != null
+                && !node.node().isTimeInDoubt()
+                && node.view().pauseDetector().isFresh(node.node().now(), node.node().wallMillis());
     }
 
     /** Sets one executor for all kinds of callbacks from now on. */
@@ -278,10 +278,10 @@ public final class Claims implements Capability {
 
     @Override
     public void onNotice(StateNotice notice) {
-        if (notice instanceof SeatNotice of) {
-            Joined joinedGroup = joined.get(of.group());
+        if (notice instanceof SeatNotice seatNotice) {
+            Joined joinedGroup = joined.get(seatNotice.group());
             if (joinedGroup != null) {
-                dispatch(joinedGroup.listener(), of);
+                dispatch(joinedGroup.listener(), seatNotice);
             }
         } else if (notice instanceof HeldElsewhere elsewhere) {
             Joined joinedGroup = joined.get(elsewhere.group());
@@ -301,17 +301,17 @@ public final class Claims implements Capability {
         }
     }
 
-    private void checkFitness(String group, Joined of) {
-        BooleanSupplier fit = of.fit();
-        if (fit == null || of.checks().get() >= MAX_CHECKS) {
+    private void checkFitness(String group, Joined participation) {
+        BooleanSupplier fit = participation.fit();
+        if (fit == null || participation.checks().get() >= MAX_CHECKS) {
             return;
         }
         execute(CallbackKind.FITNESS, () -> {
-            of.checks().incrementAndGet();
+            participation.checks().incrementAndGet();
             try {
                 submit(new ClaimCommand.Fit(group, isFit(group, fit)));
             } finally {
-                of.checks().decrementAndGet();
+                participation.checks().decrementAndGet();
             }
         });
     }

@@ -302,7 +302,7 @@ final class NodeExchange {
 
         @Override
         public Optional<Peer> member(NodeId node) {
-            return present(node).map(of -> new Peer(node, of.address()));
+            return present(node).map(member -> new Peer(node, member.address()));
         }
     }
 }

@@ -236,12 +236,12 @@ public final class NodeMachine {
     private void dispatch(ProtocolInput input) {
         if (input instanceof NodeInput.Received received) {
             onReceived(received.from(), received.message());
-        } else if (input instanceof ExchangeInput of) {
-            exchange.handle(of);
+        } else if (input instanceof ExchangeInput exchangeInput) {
+            exchange.handle(exchangeInput);
         } else if (input instanceof NodeInput.TimerFired fired) {
             onTimer(fired.timer());
-        } else if (input instanceof NodeInput.OfMembership of) {
-            lifecycle.handle(of.input());
+        } else if (input instanceof NodeInput.OfMembership membershipInput) {
+            lifecycle.handle(membershipInput.input());
         } else if (input instanceof NodeInput.Publish publish) {
             gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
         } else if (input instanceof NodeInput.Forward forward) {
@@ -274,8 +274,8 @@ public final class NodeMachine {
             states.enqueue(new ReplicaInput.RewriteAll(), context.now);
         } else if (input instanceof NodeInput.ContactsTried tried) {
             states.onContactsTried(tried, context.now);
-        } else if (input instanceof NodeInput.OfSync of) {
-            states.sync(of, context.now);
+        } else if (input instanceof NodeInput.OfSync syncInput) {
+            states.sync(syncInput, context.now);
         } else if (input instanceof NodeInput.HandOver begin) {
             handOver.begin(begin.timeoutMillis(), context.now);
         } else if (input instanceof NodeInput.ContactFound found) {
@@ -296,20 +296,20 @@ public final class NodeMachine {
     }
 
     private void onTimer(ProtocolTimer timer) {
-        if (timer instanceof MembershipTimer of) {
-            overlay.handle(new MembershipInput.TimerFired(of));
-        } else if (timer instanceof GossipTimer of) {
-            gossip.handle(new GossipInput.TimerFired(of));
-        } else if (timer instanceof ExchangeTimer of) {
-            exchange.handle(new ExchangeInput.TimerFired(of));
-        } else if (timer instanceof RosterTimer of) {
-            roster.enqueue(new RosterInput.TimerFired(of));
-        } else if (timer instanceof NodeTimer.OfState of) {
-            states.onTimer(of, context.now);
-        } else if (timer instanceof NodeTimer.WakeState of) {
-            states.onWakeUp(of, context.now);
-        } else if (timer instanceof RelayTimer of) {
-            exchange.onTimer(of);
+        if (timer instanceof MembershipTimer membershipTimer) {
+            overlay.handle(new MembershipInput.TimerFired(membershipTimer));
+        } else if (timer instanceof GossipTimer gossipTimer) {
+            gossip.handle(new GossipInput.TimerFired(gossipTimer));
+        } else if (timer instanceof ExchangeTimer exchangeTimer) {
+            exchange.handle(new ExchangeInput.TimerFired(exchangeTimer));
+        } else if (timer instanceof RosterTimer rosterTimer) {
+            roster.enqueue(new RosterInput.TimerFired(rosterTimer));
+        } else if (timer instanceof NodeTimer.OfState stateTimer) {
+            states.onTimer(stateTimer, context.now);
+        } else if (timer instanceof NodeTimer.WakeState wake) {
+            states.onWakeUp(wake, context.now);
+        } else if (timer instanceof RelayTimer relayTimer) {
+            exchange.onTimer(relayTimer);
         } else if (timer instanceof NodeTimer.Heartbeat) {
             scheduleHeartbeat();
         } else if (timer instanceof NodeTimer.HandOver) {
@@ -322,19 +322,19 @@ public final class NodeMachine {
     }
 
     private void onReceived(Peer from, ProtocolMessage message) {
-        if (message instanceof MessageFrame of) {
-            exchange.handle(new ExchangeInput.Received(from.node(), of));
-        } else if (message instanceof MembershipMessage of) {
-            if (of instanceof MembershipMessage.Disconnect response) {
+        if (message instanceof MessageFrame frame) {
+            exchange.handle(new ExchangeInput.Received(from.node(), frame));
+        } else if (message instanceof MembershipMessage membershipMessage) {
+            if (membershipMessage instanceof MembershipMessage.Disconnect response) {
                 leaveProtocol.onResponse(from.node(), response, context.now);
             }
-            overlay.handle(new MembershipInput.Received(from, of));
-        } else if (message instanceof GossipFrame of) {
-            gossip.onReceived(from.node(), of);
-        } else if (message instanceof ReplicaFrame of) {
-            onReplica(from.node(), of);
-        } else if (message instanceof RelayMessage of) {
-            exchange.onReceived(from.node(), of);
+            overlay.handle(new MembershipInput.Received(from, membershipMessage));
+        } else if (message instanceof GossipFrame frame) {
+            gossip.onReceived(from.node(), frame);
+        } else if (message instanceof ReplicaFrame frame) {
+            onReplica(from.node(), frame);
+        } else if (message instanceof RelayMessage relayMessage) {
+            exchange.onReceived(from.node(), relayMessage);
         } else {
             throw new UnhandledCaseException(message);
         }
@@ -354,7 +354,7 @@ public final class NodeMachine {
         try {
             if (broadcast.topic().equals(NodeRoster.ROSTER)) {
                 Optional<RosterBroadcast> update = RosterCodec.decode(broadcast.payload());
-                update.ifPresent(of -> roster.enqueue(new RosterInput.Delivered(broadcast.origin(), of)));
+                update.ifPresent(decoded -> roster.enqueue(new RosterInput.Delivered(broadcast.origin(), decoded)));
             } else {
                 states.onBroadcast(broadcast, context.now);
             }

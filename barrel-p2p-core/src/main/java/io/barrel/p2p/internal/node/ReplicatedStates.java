@@ -127,7 +127,7 @@ final class ReplicatedStates {
                     members,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
                     time.pauses());
-            StatePorts of = portsWithClock.apply(time.hybridClock());
+            StatePorts statePorts = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);
             SyncPorts sync = new SyncPorts(
@@ -147,13 +147,13 @@ final class ReplicatedStates {
                             .map(shared -> shared.reconcilePeriod().toMillis())
                             .orElse(0L),
                     time.pauses());
-            add(new ServiceReplica(settings.replica(), of, outputsOf(ServiceReplica.NAME)));
+            add(new ServiceReplica(settings.replica(), statePorts, outputsOf(ServiceReplica.NAME)));
             Scope scope = settings.options(Scope.class, Scope.NONE);
             ClaimReplica claims = new ClaimReplica(
                     claim,
                     new GroupScopes(scope, ScheduleReplica::isTopic),
                     settings.replica(),
-                    of,
+                    statePorts,
                     new LeaderEvents().and(new ShardEvents()),
                     outputsOf(ClaimReplica.NAME));
             add(claims);
@@ -165,7 +165,7 @@ final class ReplicatedStates {
                     claims.view(),
                     outputsOf(ScheduleReplica.NAME)));
             add(new MapsReplica(settings.replica(), ofData, sync, outputsOf(MapsReplica.NAME)));
-            add(new EvictionReplica(settings.replica(), scope, of, outputsOf(EvictionReplica.NAME)));
+            add(new EvictionReplica(settings.replica(), scope, statePorts, outputsOf(EvictionReplica.NAME)));
         }
         for (NodeSettings.StateFactory extra : settings.extraStates()) {
             add(extra.create(settings, time.hybridClock(), ports.random(), this::outputsOf));
@@ -190,8 +190,8 @@ final class ReplicatedStates {
     }
 
     /** Passes an input to one durable state. */
-    void sync(NodeInput.OfSync of, long now) {
-        enqueue(of.stateName(), of.input(), now);
+    void sync(NodeInput.OfSync input, long now) {
+        enqueue(input.stateName(), input.input(), now);
     }
 
     /** Notifies the states that wait for other nodes at the start. */

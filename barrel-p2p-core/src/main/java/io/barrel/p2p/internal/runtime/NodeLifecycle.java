@@ -124,8 +124,8 @@ public final class NodeLifecycle {
     }
 
     /** Whether the node runs, and has not been stopped since the start that created this supervisor. */
-    boolean isRunOf(Supervisor of) {
-        return engine.isPresent() && of.equals(supervisor);
+    boolean isRunOf(Supervisor candidate) {
+        return engine.isPresent() && candidate.equals(supervisor);
     }
 
     /** Whether the node runs, but has left the overlay. */

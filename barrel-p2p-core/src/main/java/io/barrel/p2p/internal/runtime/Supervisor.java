@@ -86,7 +86,7 @@ final class Supervisor implements Consumer<Throwable> {
         // Read first: it is written after the cause that it belongs to.
         boolean staysStopped = permanent;
         return Optional.ofNullable(cause)
-                .map(of -> new NodeFailure(of, Instant.ofEpochMilli(timeMillis), staysStopped));
+                .map(error -> new NodeFailure(error, Instant.ofEpochMilli(timeMillis), staysStopped));
     }
 
     private void run() {

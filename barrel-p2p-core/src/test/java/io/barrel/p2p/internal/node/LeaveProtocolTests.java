@@ -81,14 +81,14 @@ class LeaveProtocolTests {
 
     private List<Long> probes(String to) {
         return sentTo(to)
-                .filter(of -> of.message() instanceof GossipMessage.Graft)
-                .map(of -> of.edge())
+                .filter(frame -> frame.message() instanceof GossipMessage.Graft)
+                .map(frame -> frame.edge())
                 .toList();
     }
 
     private long pushesTo(String to) {
         return sentTo(to)
-                .filter(of -> of.message() instanceof GossipMessage.Push)
+                .filter(frame -> frame.message() instanceof GossipMessage.Push)
                 .count();
     }
 

@@ -284,8 +284,8 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 assertThat(deliver.delivery().message().address()).isEqualTo(ADDRESS);
             } else if (output instanceof RecordingEffects.Send send) {
-                if (send.message() instanceof ReplicaFrame of) {
-                    lastSent = of.message();
+                if (send.message() instanceof ReplicaFrame frame) {
+                    lastSent = frame.message();
                 }
                 assertThat(send.to()).isNotEqualTo(SELF.node());
                 assertThat(NodeFrames.decode(asReceived(NodeFrames.encode(send.message(ProtocolMessage.class)))))

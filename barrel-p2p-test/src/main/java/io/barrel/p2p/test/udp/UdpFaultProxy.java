@@ -92,13 +92,13 @@ public final class UdpFaultProxy implements AutoCloseable {
     }
 
     /** Sets the faults of all clients that have no faults of their own. */
-    public void faults(Direction direction, UdpFaults of) {
-        faults.put(direction, of);
+    public void faults(Direction direction, UdpFaults newFaults) {
+        faults.put(direction, newFaults);
     }
 
     /** Sets the faults of one client. */
-    public void faults(InetSocketAddress client, Direction direction, UdpFaults of) {
-        rules.put(new Rule(client, direction), of);
+    public void faults(InetSocketAddress client, Direction direction, UdpFaults newFaults) {
+        rules.put(new Rule(client, direction), newFaults);
     }
 
     /** Removes the faults of one client, so that it has the same faults as all others. */

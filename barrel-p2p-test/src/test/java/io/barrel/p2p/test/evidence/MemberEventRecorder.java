@@ -35,17 +35,17 @@ final class MemberEventRecorder implements SimProtocols.Listener {
 
     @Override
     public void event(int index, NodeEvent event) {
-        if (event instanceof MemberSuspected of && of.node().equals(subject)) {
+        if (event instanceof MemberSuspected suspicion && suspicion.node().equals(subject)) {
             suspected.add(clock.getAsLong() - since);
-        } else if (event instanceof MemberDown of && of.node().equals(subject)) {
+        } else if (event instanceof MemberDown down && down.node().equals(subject)) {
             dead.add(clock.getAsLong() - since);
-        } else if (event instanceof MemberUp of && of.node().equals(subject)) {
+        } else if (event instanceof MemberUp up && up.node().equals(subject)) {
             revived++;
-        } else if (event instanceof ServiceDown of && of.node().equals(subject)) {
+        } else if (event instanceof ServiceDown down && down.node().equals(subject)) {
             servicesGone++;
-        } else if (event instanceof ServiceRegistered of && of.node().equals(subject)) {
+        } else if (event instanceof ServiceRegistered registered && registered.node().equals(subject)) {
             servicesBack++;
-        } else if (event instanceof ServiceUnregistered of && of.node().equals(subject)) {
+        } else if (event instanceof ServiceUnregistered unregistered && unregistered.node().equals(subject)) {
             withdrawals++;
         }
     }

@@ -169,8 +169,8 @@ final class NodeServiceCommands {
                     .request(to, address, bytes(""), FLOODED)
                     .toCompletableFuture()
                     .exceptionally(failure -> {
-                        if (failure instanceof MessagingException of) {
-                            refused.complete(of.failure());
+                        if (failure instanceof MessagingException messagingFailure) {
+                            refused.complete(messagingFailure.failure());
                         }
                         return bytes("");
                     });

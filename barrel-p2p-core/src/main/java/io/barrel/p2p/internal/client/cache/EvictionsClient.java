@@ -202,9 +202,9 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         return messaging
                 .send(member, ADDRESS, payload)
                 .thenApply(sent -> true)
-                .exceptionallyCompose(failure -> failure.getCause() instanceof MessagingException of
-                                && of.failure() == MessagingFailure.STOPPED
-                                && of.mayHaveBeenHandled()
+                .exceptionallyCompose(failure -> failure.getCause() instanceof MessagingException messagingFailure
+                                && messagingFailure.failure() == MessagingFailure.STOPPED
+                                && messagingFailure.mayHaveBeenHandled()
                         ? CompletableFuture.completedFuture(true)
                         : CompletableFuture.failedFuture(failure));
     }
@@ -223,8 +223,8 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     @Override
     public void onNotice(StateNotice notice) {
-        if (notice instanceof EvictionNotice.Received of) {
-            onReceived(of.evictions());
+        if (notice instanceof EvictionNotice.Received received) {
+            onReceived(received.evictions());
         } else if (notice instanceof EvictionNotice.Missed) {
             onMissed();
         }

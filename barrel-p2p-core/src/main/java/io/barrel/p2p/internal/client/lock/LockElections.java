@@ -104,9 +104,9 @@ final class LockElections {
 
     /** Campaigns for the names that have a leader now, or that the coordinator does not open. */
     void advance() {
-        for (Map.Entry<String, CoordinatorRequest> of : List.copyOf(opening.entrySet())) {
-            if (leader(of.getKey()) != null || !of.getValue().advance(coordinator.node())) {
-                enterIfPossible(of.getKey());
+        for (Map.Entry<String, CoordinatorRequest> entry : List.copyOf(opening.entrySet())) {
+            if (leader(entry.getKey()) != null || !entry.getValue().advance(coordinator.node())) {
+                enterIfPossible(entry.getKey());
             }
         }
     }
@@ -194,9 +194,9 @@ final class LockElections {
     void maintain(Predicate<String> isInUse) {
         long now = context.now();
         coordinator.maintain();
-        for (Map.Entry<String, ElectionState> of : List.copyOf(names.entrySet())) {
-            String name = of.getKey();
-            ElectionState state = of.getValue();
+        for (Map.Entry<String, ElectionState> entry : List.copyOf(names.entrySet())) {
+            String name = entry.getKey();
+            ElectionState state = entry.getValue();
             observe(name, state);
             if (isHeld.test(name)) {
                 state.retainedUntil = Math.max(state.retainedUntil, now + STANDBY_MILLIS);

@@ -81,18 +81,18 @@ public final class Locks implements Capability {
      *     node has run the same tick
      */
     public Lease acquire(String name, Duration atMost, Duration atLeast, @Nullable String task) {
-        RunningLocks of = running;
+        RunningLocks locks = running;
         String known = LockNames.of(name);
         long token = tokens.incrementAndGet();
         long atMostMillis = Lease.millis(atMost);
         long atLeastMillis = Lease.millis(atLeast);
         String scheduled = task == null ? null : LockNames.of(task);
-        CompletableFuture<Result> decision = future(of, Result.REFUSED);
-        LockLease exclusive = of == null ? null : leaseOf(of, known, of.node.name(), token);
+        CompletableFuture<Result> decision = future(locks, Result.REFUSED);
+        LockLease exclusive = locks == null ? null : leaseOf(locks, known, locks.node.name(), token);
         Lease lease = new Lease(
-                this, known, token, decision, exclusive == null ? decision : future(of, Result.REFUSED), exclusive);
-        completeOnStop(of, lease.end(), () -> lease.end().complete(null));
-        Runnable ask = () -> ask(of, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
+                this, known, token, decision, exclusive == null ? decision : future(locks, Result.REFUSED), exclusive);
+        completeOnStop(locks, lease.end(), () -> lease.end().complete(null));
+        Runnable ask = () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
         if (exclusive == null) {
             ask.run();
         } else {
@@ -101,9 +101,9 @@ public final class Locks implements Capability {
         return lease;
     }
 
-    private static void ask(@Nullable RunningLocks of, Lease lease, Consumer<LockMachine> request) {
-        if (of != null) {
-            of.post(machine -> {
+    private static void ask(@Nullable RunningLocks locks, Lease lease, Consumer<LockMachine> request) {
+        if (locks != null) {
+            locks.post(machine -> {
                 try {
                     request.accept(machine);
                 } catch (RuntimeException e) {
@@ -142,16 +142,16 @@ public final class Locks implements Capability {
     }
 
     /** The lease of a grant; null unless locks are exclusive. */
-    private @Nullable LockLease leaseOf(RunningLocks of, String name, NodeId holder, long token) {
+    private @Nullable LockLease leaseOf(RunningLocks locks, String name, NodeId holder, long token) {
         Leases leases = services.leases();
         return leases.config().lockGuarantee() == Guarantee.EXCLUSIVE
-                ? new LockLease(leases, of.node, name, holder, token)
+                ? new LockLease(leases, locks.node, name, holder, token)
                 : null;
     }
 
     <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
-        RunningLocks of = running;
-        return of == null ? future : of.node.awaitable(future);
+        RunningLocks locks = running;
+        return locks == null ? future : locks.node.awaitable(future);
     }
 
     /** The locks that are held in the scope of this node, by name; none while it does not run. */
@@ -181,11 +181,11 @@ public final class Locks implements Capability {
 
     /** Releases the lease of a lock that is held, if locks are exclusive. Returns false if the arbiter does not answer. */
     private CompletableFuture<Boolean> freeLease(String name) {
-        RunningLocks of = running;
+        RunningLocks current = running;
         return held().thenCompose(locks -> locks.stream()
                 .filter(lock -> lock.name().equals(name))
                 .findFirst()
-                .map(lock -> of == null ? null : leaseOf(of, name, lock.holder(), lock.token()))
+                .map(lock -> current == null ? null : leaseOf(current, name, lock.holder(), lock.token()))
                 .map(LockLease::releaseNow)
                 .orElseGet(() -> CompletableFuture.completedFuture(true)));
     }
@@ -206,9 +206,9 @@ public final class Locks implements Capability {
     }
 
     void post(Consumer<LockMachine> input) {
-        RunningLocks of = running;
-        if (of != null) {
-            of.post(input);
+        RunningLocks locks = running;
+        if (locks != null) {
+            locks.post(input);
         }
     }
 
@@ -218,10 +218,10 @@ public final class Locks implements Capability {
     }
 
     private <T> CompletableFuture<T> onLoop(T atStop, BiConsumer<LockMachine, Consumer<T>> work) {
-        RunningLocks of = running;
-        CompletableFuture<T> result = future(of, atStop);
-        if (of != null) {
-            of.post(machine -> {
+        RunningLocks locks = running;
+        CompletableFuture<T> result = future(locks, atStop);
+        if (locks != null) {
+            locks.post(machine -> {
                 try {
                     work.accept(machine, result::complete);
                 } catch (RuntimeException e) {
@@ -232,19 +232,19 @@ public final class Locks implements Capability {
         return result;
     }
 
-    private <T> CompletableFuture<T> future(@Nullable RunningLocks of, T atStop) {
+    private <T> CompletableFuture<T> future(@Nullable RunningLocks locks, T atStop) {
         CompletableFuture<T> future =
-                of == null ? new CompletableFuture<>() : of.node.awaitable(new CompletableFuture<>());
-        completeOnStop(of, future, () -> future.complete(atStop));
+                locks == null ? new CompletableFuture<>() : locks.node.awaitable(new CompletableFuture<>());
+        completeOnStop(locks, future, () -> future.complete(atStop));
         return future;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
-    private void completeOnStop(@Nullable RunningLocks of, CompletableFuture<?> future, Runnable end) {
+    private void completeOnStop(@Nullable RunningLocks locks, CompletableFuture<?> future, Runnable end) {
         Object key = new Object();
         open.put(key, end);
         future.whenComplete((value, failure) -> open.remove(key));
-        if (of == null || of != running) {
+        if (locks == null || locks != running) {
             end.run();
         }
     }
@@ -262,20 +262,20 @@ public final class Locks implements Capability {
         if (guarantee != null && !services.scope().isOtherApplication(request.scope())) {
             services.leases().compareLockGuarantee(message.from(), guarantee);
         }
-        RunningLocks of = running;
+        RunningLocks locks = running;
         CompletableFuture<LockReply> reply = new CompletableFuture<>();
-        completeOnStop(of, reply, () -> reply.complete(LockReply.of(LockReply.Outcome.UNKNOWN)));
-        if (of != null) {
-            of.post(machine -> machine.onRequest(message.from(), request, reply::complete));
+        completeOnStop(locks, reply, () -> reply.complete(LockReply.of(LockReply.Outcome.UNKNOWN)));
+        if (locks != null) {
+            locks.post(machine -> machine.onRequest(message.from(), request, reply::complete));
         }
         return reply.thenApply(LockCodec::encode);
     }
 
     private CompletionStage<ByteBuffer> onCopyRequest(Message message) {
-        RunningLocks of = running;
-        return of == null
+        RunningLocks locks = running;
+        return locks == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("the node is not running"))
-                : of.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
+                : locks.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
     }
 
     @Override
@@ -289,29 +289,29 @@ public final class Locks implements Capability {
         engine.get().ifPresent(node -> {
             // Greater than the tokens of an earlier process with the same name.
             long token = tokens.accumulateAndGet(node.wallMillis() << 20, Math::max);
-            RunningLocks of = new RunningLocks(node, services, token);
-            running = of;
+            RunningLocks locks = new RunningLocks(node, services, token);
+            running = locks;
             // Nothing is decided before this: the node must win an election first.
-            of.post(machine -> of.read(of.map.keys()));
+            locks.post(machine -> locks.read(locks.map.keys()));
             firstStart.complete(null);
         });
     }
 
     @Override
     public void onNotice(StateNotice notice) {
-        RunningLocks of = running;
+        RunningLocks locks = running;
         Set<ByteString> keys = LockMap.changed(notice);
-        if (of != null && !keys.isEmpty()) {
-            of.read(keys);
+        if (locks != null && !keys.isEmpty()) {
+            locks.read(keys);
         }
     }
 
     @Override
     public void onStopped() {
-        RunningLocks of = running;
+        RunningLocks locks = running;
         running = null;
-        if (of != null) {
-            of.close();
+        if (locks != null) {
+            locks.close();
         }
         List.copyOf(open.values()).forEach(Runnable::run);
     }

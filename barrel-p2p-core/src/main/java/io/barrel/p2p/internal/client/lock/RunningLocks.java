@@ -106,12 +106,12 @@ final class RunningLocks implements LockContext {
 
     /** Passes the values of these keys to the machine. On the loop. */
     void read(Collection<ByteString> keys) {
-        run(of -> {
+        run(lockMachine -> {
             for (ByteString key : keys) {
                 ByteString value = map.get(key);
                 try {
                     if (value != null) {
-                        of.onReplicated(LockCodec.record(value));
+                        lockMachine.onReplicated(LockCodec.record(value));
                     }
                 } catch (MalformedInputException e) {
                     services.notRunning().warn("read the record of a lock", String.valueOf(e.getMessage()));
@@ -123,7 +123,7 @@ final class RunningLocks implements LockContext {
     @Override
     public void send(NodeId to, LockRequest request, Consumer<LockReply> reply) {
         if (to.equals(self())) {
-            post(of -> of.onRequest(to, request, callback -> post(later -> reply.accept(callback))));
+            post(lockMachine -> lockMachine.onRequest(to, request, callback -> post(later -> reply.accept(callback))));
             return;
         }
         Map<String, String> context = Map.of(
@@ -138,7 +138,7 @@ final class RunningLocks implements LockContext {
 
     private static LockReply replyForFailure(NodeId from, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof MessagingException of && of.failure() == MessagingFailure.NO_HANDLER) {
+        if (cause instanceof MessagingException messagingFailure && messagingFailure.failure() == MessagingFailure.NO_HANDLER) {
             return LockReply.of(Outcome.FOREIGN);
         }
         log.atDebug().setCause(failure).log("{} did not answer a request about a lock", from);
@@ -192,7 +192,7 @@ final class RunningLocks implements LockContext {
     /** Continues on the loop when the stage completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // posting does not fail
     private <T> void thenOnLoop(CompletionStage<T> stage, BiConsumer<T, @Nullable Throwable> next) {
-        stage.whenComplete((value, failure) -> post(of -> next.accept(value, failure)));
+        stage.whenComplete((value, failure) -> post(lockMachine -> next.accept(value, failure)));
     }
 
     @Override
@@ -235,7 +235,7 @@ final class RunningLocks implements LockContext {
     public boolean isPresent(NodeId member) {
         return services.roster()
                 .member(member)
-                .filter(of -> of.status() == MemberStatus.ALIVE || of.status() == MemberStatus.SUSPECT)
+                .filter(lockMachine -> lockMachine.status() == MemberStatus.ALIVE || lockMachine.status() == MemberStatus.SUSPECT)
                 .isPresent();
     }
 

@@ -237,9 +237,9 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     @Override
     public void onNotice(StateNotice notice) {
-        if (notice instanceof MapNotice of) {
+        if (notice instanceof MapNotice mapNotice) {
             for (MapListenerDispatcher<?, ?> listening : listeners) {
-                Collection<ByteString> keys = of.changed().get(listening.map());
+                Collection<ByteString> keys = mapNotice.changed().get(listening.map());
                 if (keys != null) {
                     listening.notifyOf(keys);
                 }

@@ -73,74 +73,74 @@ final class ActiveRuns {
      */
     void begin(
             Executor executor,
-            Key of,
+            Key key,
             TaskLeases.RunLease lease,
             Occurrence occurrence,
             Job job,
             Function<Supplier<RunResult>, RunResult> measured,
             Consumer<RunResult> ended) {
         Consumer<RunResult> finish = ended.andThen(result -> lease.release().run());
-        Active previousRun = runs.get(of);
+        Active previousRun = runs.get(key);
         if (previousRun != null && previousRun.work().thread() != null) {
             RunResult result = RunResult.failed("a run from before the restart of the node has not ended");
             previousRun.work().markOverrunning();
-            logEnd(of, occurrence, result, null);
+            logEnd(key, occurrence, result, null);
             finish.accept(result);
             return;
         }
         Active run = new Active(occurrence, new InterruptibleRun(), lease);
-        runs.put(of, run);
+        runs.put(key, run);
         Runnable task = () -> {
             RunResult result = !lease.isHeld().getAsBoolean()
                     ? RunResult.REQUEUED
                     : measured.apply(() -> run.work()
                             .run(
                                     () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted)),
-                                    (end, failure) -> logEnd(of, occurrence, end, failure)));
-            runs.remove(of, run);
+                                    (end, failure) -> logEnd(key, occurrence, end, failure)));
+            runs.remove(key, run);
             finish.accept(result);
         };
         lease.gate().execute(() -> {
             try {
                 executor.execute(task);
             } catch (RejectedExecutionException e) {
-                runs.remove(of, run);
+                runs.remove(key, run);
                 finish.accept(RunResult.REQUEUED);
             }
         });
     }
 
-    private void logEnd(Key of, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {
+    private void logEnd(Key key, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {
         if (result.kind() == RunResult.Kind.REQUEUED) {
-            withSubject(of, log.atInfo())
+            withSubject(key, log.atInfo())
                     .log("{} {} was interrupted and will run again on another node", logPrefix, occurrence);
         } else {
-            withSubject(of, log.atWarn())
+            withSubject(key, log.atWarn())
                     .setCause(failure)
                     .log("{} {} failed: {}", logPrefix, occurrence, result.error());
         }
     }
 
-    private LoggingEventBuilder withSubject(Key of, LoggingEventBuilder line) {
-        return line.addKeyValue(key, of.subject());
+    private LoggingEventBuilder withSubject(Key runKey, LoggingEventBuilder line) {
+        return line.addKeyValue(key, runKey.subject());
     }
 
     /** Interrupts the runs of a job or a topic, which are repeated. */
     void stop(String subject) {
         runs.keySet().stream()
-                .filter(of -> of.subject().equals(subject))
-                .forEach(of -> intervene(of, WatchdogAction.STOP));
+                .filter(key -> key.subject().equals(subject))
+                .forEach(key -> intervene(key, WatchdogAction.STOP));
     }
 
     /** Applies a watchdog action to a run, if it is still in progress. */
-    void intervene(Key of, WatchdogAction action) {
-        Active run = runs.get(of);
+    void intervene(Key key, WatchdogAction action) {
+        Active run = runs.get(key);
         if (run == null) {
             return;
         }
         switch (action.kind()) {
             case WARN ->
-                overrun(of, run, log.atWarn())
+                overrun(key, run, log.atWarn())
                         .log(
                                 "{} {} is still running after {} s, and its next runs wait for it. If it hangs,"
                                         + " interrupt it at the endpoint. Set a timeout to interrupt it"
@@ -151,7 +151,7 @@ final class ActiveRuns {
             case INTERRUPT -> run.work().interrupt(action.result());
             case ABANDON -> {
                 run.lease().onAbandoned().run();
-                overrun(of, run, log.atError())
+                overrun(key, run, log.atError())
                         .log(
                                 "{} {} counts as failed: {}. Other nodes may run it meanwhile. It keeps its thread, and"
                                         + " this node does not run it again, until it returns or the process is restarted",
@@ -162,23 +162,23 @@ final class ActiveRuns {
         }
     }
 
-    private LoggingEventBuilder overrun(Key of, Active run, LoggingEventBuilder line) {
+    private LoggingEventBuilder overrun(Key key, Active run, LoggingEventBuilder line) {
         run.work().markOverrunning();
         Thread thread = run.work().thread();
         if (thread == null) {
-            return withSubject(of, line);
+            return withSubject(key, line);
         }
         Exception stack = new RunStackTrace(thread.getName());
         stack.setStackTrace(thread.getStackTrace());
-        return withSubject(of, line).setCause(stack);
+        return withSubject(key, line).setCause(stack);
     }
 
     boolean isEmpty() {
         return runs.isEmpty();
     }
 
-    boolean isOverrunning(Key of) {
-        Active run = runs.get(of);
+    boolean isOverrunning(Key key) {
+        Active run = runs.get(key);
         return run != null && run.work().isOverrunning();
     }
 

@@ -92,12 +92,12 @@ public final class ReminderLines implements EntryFormat {
 
     @Override
     public @Nullable JsonLine write(ReplicaEntry entry, long now) {
-        ScheduleEntry of = ScheduleCodec.decode(entry);
-        JobState state = of.state();
-        if (state == null || !ReminderNames.areValid(of.topic(), of.name())) {
+        ScheduleEntry decoded = ScheduleCodec.decode(entry);
+        JobState state = decoded.state();
+        if (state == null || !ReminderNames.areValid(decoded.topic(), decoded.name())) {
             return null;
         }
-        JsonLine line = new JsonLine().put(TOPIC, of.topic()).put(NAME, of.name());
+        JsonLine line = new JsonLine().put(TOPIC, decoded.topic()).put(NAME, decoded.name());
         JobRun last = state.last();
         if (state.isFailed() && last != null) {
             write(state.definition(), line.putTime(AT, last.scheduledFor().toEpochMilli()))

@@ -26,7 +26,7 @@ final class ReminderMeters {
     void bindTo(MeterRegistry registry) {
         runs.bindTo(registry);
         for (ReminderCondition condition : ReminderCondition.values()) {
-            Gauge.builder(PREFIX + "reminders", count, of -> of.applyAsLong(condition))
+            Gauge.builder(PREFIX + "reminders", count, counter -> counter.applyAsLong(condition))
                     .description("Reminders in the cluster, by state")
                     .tag("state", condition.name().toLowerCase(Locale.ROOT))
                     .register(registry);

@@ -450,13 +450,13 @@ public final class RemindersClient implements Reminders, Capability {
             plan(request);
         } else if (notice instanceof LeaseWanted lease && ReminderTopic.NAMES.matches(lease.group())) {
             leases.onWanted(lease.group(), lease.wanted());
-        } else if (notice instanceof TaskNotice of && !of.isJob()) {
-            if (of instanceof TaskNotice.Run run) {
+        } else if (notice instanceof TaskNotice taskNotice && !taskNotice.isJob()) {
+            if (taskNotice instanceof TaskNotice.Run run) {
                 begin(run);
-            } else if (of instanceof TaskNotice.Intervene run) {
+            } else if (taskNotice instanceof TaskNotice.Intervene run) {
                 activeRuns.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.action());
             } else {
-                throw new UnhandledCaseException(of);
+                throw new UnhandledCaseException(taskNotice);
             }
         }
     }
@@ -471,11 +471,11 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     private void computePlan(ReminderPlanRequest request) {
-        TaskDefinition of = request.definition();
+        TaskDefinition definition = request.definition();
         TopicHandler topic = topics.get(request.topic());
         try {
             TickPlan plan = TickPlan.repeated(
-                    readers.read(of.recurrence()), of.options(), request.due(), request.after(), request.now());
+                    readers.read(definition.recurrence()), definition.options(), request.due(), request.after(), request.now());
             submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), plan));
             if (topic != null) {
                 topic.onPlanned(request.name());
@@ -483,7 +483,7 @@ public final class RemindersClient implements Reminders, Capability {
         } catch (RuntimeException | LinkageError e) {
             submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null));
             if (topic != null) {
-                topic.failedPlan = new TopicHandler.FailedPlan(request.name(), of.recurrence(), e);
+                topic.failedPlan = new TopicHandler.FailedPlan(request.name(), definition.recurrence(), e);
             }
         }
     }

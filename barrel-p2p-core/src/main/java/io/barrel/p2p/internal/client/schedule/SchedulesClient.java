@@ -327,14 +327,14 @@ public final class SchedulesClient implements Schedules, Capability {
             }
         } else if (notice instanceof LeaseWanted lease && JobScheduler.NAMES.matches(lease.group())) {
             leases.onWanted(lease.group(), lease.wanted());
-        } else if (notice instanceof ScheduleNotice of) {
-            if (of instanceof ScheduleNotice.PlanRequested request) {
+        } else if (notice instanceof ScheduleNotice scheduleNotice) {
+            if (scheduleNotice instanceof ScheduleNotice.PlanRequested request) {
                 // If this is rejected, the plan is requested again later.
                 submitPlanning(() -> computePlan(request));
-            } else if (of instanceof ScheduleNotice.Retired) {
+            } else if (scheduleNotice instanceof ScheduleNotice.Retired) {
                 claims.complete(retired, null);
             } else {
-                throw new UnhandledCaseException(of);
+                throw new UnhandledCaseException(scheduleNotice);
             }
         }
     }

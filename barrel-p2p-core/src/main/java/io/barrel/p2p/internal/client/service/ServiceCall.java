@@ -144,8 +144,8 @@ final class ServiceCall {
     }
 
     private boolean isRetryable(Throwable failure) {
-        if (failure instanceof MessagingException of) {
-            return !FINAL.contains(of.failure()) && (idempotent || !of.mayHaveBeenHandled());
+        if (failure instanceof MessagingException messagingFailure) {
+            return !FINAL.contains(messagingFailure.failure()) && (idempotent || !messagingFailure.mayHaveBeenHandled());
         }
         // This call cancelled the request itself, because the instance is suspected.
         return failure instanceof CancellationException && idempotent;

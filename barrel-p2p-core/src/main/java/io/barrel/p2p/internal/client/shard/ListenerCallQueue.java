@@ -59,34 +59,34 @@ final class ListenerCallQueue {
     }
 
     private void addWorker() {
-        int of;
+        int workerGeneration;
         synchronized (this) {
             if (workers == maxWorkers) {
                 return;
             }
             workers++;
-            of = generation;
+            workerGeneration = generation;
         }
         try {
-            executor.execute(() -> work(of));
+            executor.execute(() -> work(workerGeneration));
         } catch (RejectedExecutionException e) {
             log.atDebug().setCause(e).log("The node is stopping, so a shard listener gets no further thread");
             synchronized (this) {
-                workers -= of == generation ? 1 : 0;
+                workers -= workerGeneration == generation ? 1 : 0;
             }
         }
     }
 
-    private void work(int of) {
-        for (Runnable call = next(of); call != null; call = next(of)) {
+    private void work(int workerGeneration) {
+        for (Runnable call = next(workerGeneration); call != null; call = next(workerGeneration)) {
             call.run();
             // An interrupt was meant for that call.
             Thread.interrupted();
         }
     }
 
-    private synchronized @Nullable Runnable next(int of) {
-        if (of != generation) {
+    private synchronized @Nullable Runnable next(int workerGeneration) {
+        if (workerGeneration != generation) {
             return null;
         }
         Iterator<Runnable> calls = waiting.iterator();

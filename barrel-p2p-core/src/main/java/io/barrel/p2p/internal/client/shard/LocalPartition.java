@@ -183,17 +183,17 @@ final class LocalPartition {
     }
 
     private void callAcquired() {
-        Fence of;
+        Fence grantedFence;
         synchronized (this) {
-            of = fence;
-            if (of == null || !canCallAcquired()) {
+            grantedFence = fence;
+            if (grantedFence == null || !canCallAcquired()) {
                 return;
             }
             phase = Phase.ACQUIRING;
-            held = of;
+            held = grantedFence;
             running.add(Method.ACQUIRED);
         }
-        boolean succeeded = invoker.call(Method.ACQUIRED, partition, () -> listener.acquired(partition, of));
+        boolean succeeded = invoker.call(Method.ACQUIRED, partition, () -> listener.acquired(partition, grantedFence));
         synchronized (this) {
             running.remove(Method.ACQUIRED);
             if (phase == Phase.ACQUIRING && succeeded) {
@@ -201,7 +201,7 @@ final class LocalPartition {
                 retryMillis = 0;
             } else if (phase == Phase.ACQUIRING) {
                 retryMillis = RETRY.after(retryMillis);
-                claims.decline(group, partition, of, retryMillis);
+                claims.decline(group, partition, grantedFence, retryMillis);
                 lose();
             }
             advance();
@@ -216,17 +216,17 @@ final class LocalPartition {
     private void callReleasing() {
         Runnable cancelTimeout = () -> {};
         synchronized (this) {
-            Fence of = fence;
-            if (of == null || !canCallReleasing()) {
+            Fence grantedFence = fence;
+            if (grantedFence == null || !canCallReleasing()) {
                 return;
             }
             phase = Phase.RELEASING;
             running.add(Method.RELEASING);
             if (invoker.releaseMillis() == 0) {
                 // The application has chosen not to be waited for, so it is not late.
-                released.add(partition, of);
+                released.add(partition, grantedFence);
             } else {
-                cancelTimeout = claims.schedule(invoker.releaseMillis(), () -> onReleaseTimeout(of));
+                cancelTimeout = claims.schedule(invoker.releaseMillis(), () -> onReleaseTimeout(grantedFence));
             }
         }
         boolean succeeded = invoker.call(Method.RELEASING, partition, () -> listener.releasing(partition));
@@ -251,8 +251,8 @@ final class LocalPartition {
         }
     }
 
-    private synchronized void onReleaseTimeout(Fence of) {
-        if (phase == Phase.RELEASING && has(of)) {
+    private synchronized void onReleaseTimeout(Fence grantedFence) {
+        if (phase == Phase.RELEASING && has(grantedFence)) {
             invoker.logTimeout(partition);
             loseThenHandOver();
         }

@@ -118,13 +118,13 @@ record HostInterface(String name, int index, Kind kind, List<Address> addresses)
     /** Java lists the address that was given last first. */
     private static List<Address> addresses(NetworkInterface network, Map<String, Lifetime> lifetime) {
         List<Address> addresses = new ArrayList<>();
-        for (InterfaceAddress of : network.getInterfaceAddresses()) {
+        for (InterfaceAddress interfaceAddress : network.getInterfaceAddresses()) {
             // On Windows there are entries without an address.
-            if (of != null && of.getAddress() != null) {
-                InetAddress address = of.getAddress();
+            if (interfaceAddress != null && interfaceAddress.getAddress() != null) {
+                InetAddress address = interfaceAddress.getAddress();
                 String key = HexFormat.of().formatHex(address.getAddress());
                 addresses.add(
-                        new Address(address, of.getNetworkPrefixLength(), lifetime.getOrDefault(key, Lifetime.STABLE)));
+                        new Address(address, interfaceAddress.getNetworkPrefixLength(), lifetime.getOrDefault(key, Lifetime.STABLE)));
             }
         }
         Collections.reverse(addresses);

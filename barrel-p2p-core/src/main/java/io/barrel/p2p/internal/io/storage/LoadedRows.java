@@ -71,18 +71,18 @@ final class LoadedRows {
 
     /** Sorts the entries and removes duplicates. */
     private void sort() {
-        entries.forEach((stateName, of) -> {
-            of.sort(ORDER);
+        entries.forEach((stateName, rows) -> {
+            rows.sort(ORDER);
             int kept = 1;
-            for (int i = 1; i < of.size(); i++) {
-                ReplicaEntry last = of.get(kept - 1);
-                if (!of.get(i).key().equals(last.key())) {
-                    of.set(kept++, of.get(i));
+            for (int i = 1; i < rows.size(); i++) {
+                ReplicaEntry last = rows.get(kept - 1);
+                if (!rows.get(i).key().equals(last.key())) {
+                    rows.set(kept++, rows.get(i));
                 } else if (!damaged) {
                     winners.add(new EntryChange(stateName, last.key(), last));
                 }
             }
-            of.subList(kept, of.size()).clear();
+            rows.subList(kept, rows.size()).clear();
         });
         sorted = true;
     }
@@ -113,7 +113,7 @@ final class LoadedRows {
     /** How many entries there are that have a key. */
     int size() {
         return entries().values().stream()
-                .mapToInt(of -> of.size() - (of.get(0).key().isEmpty() ? 1 : 0))
+                .mapToInt(rows -> rows.size() - (rows.get(0).key().isEmpty() ? 1 : 0))
                 .sum();
     }
 

@@ -102,7 +102,7 @@ public final class StoreFiles {
     /** Whether the disk of a file is the cause of a failure because it is full. */
     static boolean isFull(Exception cause, Path file) {
         Path directory = file.toAbsolutePath().getParent();
-        return (cause instanceof SQLException of && of.getErrorCode() == LoadedRows.FULL)
+        return (cause instanceof SQLException sqlFailure && sqlFailure.getErrorCode() == LoadedRows.FULL)
                 || (directory != null && FullDisk.isCauseOf(cause, directory));
     }
 

@@ -90,8 +90,8 @@ public final class PublicKeyFormats {
     }
 
     /** Whether that is the private key of a public one; its form alone does not show it. */
-    static boolean isPrivateHalf(PublicKey candidate, PublicKey of) {
-        return NodeIdentity.ofSeed(candidate.bytes()).publicKey().equals(of);
+    static boolean isPrivateHalf(PublicKey candidate, PublicKey publicKey) {
+        return NodeIdentity.ofSeed(candidate.bytes()).publicKey().equals(publicKey);
     }
 
     /** The form in which libsodium keeps a private key. */

@@ -106,14 +106,14 @@ public final class HyParView {
             contacts.onFailed(now);
         } else if (input instanceof MembershipInput.UnknownEdge unknown) {
             onUnknownEdge(unknown.from(), unknown.edge(), now);
-        } else if (input instanceof MembershipInput.TrackLost remember) {
-            trackLost(remember.peer(), now);
+        } else if (input instanceof MembershipInput.TrackLost trackLost) {
+            trackLost(trackLost.peer(), now);
         } else if (input instanceof MembershipInput.MemberReached met) {
             onMemberReached(met.peer(), now);
         } else if (input instanceof MembershipInput.MemberAlive alive) {
             onMemberAlive(alive.peer(), alive.members(), now);
-        } else if (input instanceof MembershipInput.Left of) {
-            views.passive().remove(of.node());
+        } else if (input instanceof MembershipInput.Left left) {
+            views.passive().remove(left.node());
         } else if (input instanceof MembershipInput.UntrackLost forget) {
             views.lost().remove(forget.node());
         } else if (input instanceof MembershipInput.AddressChanged moved) {

@@ -72,7 +72,7 @@ final class MissingMessages {
     private void evictOne() {
         Map.Entry<NodeId, Set<MessageId>> largest = Collections.max(
                 announced.entrySet(),
-                Comparator.comparingInt(of -> of.getValue().size()));
+                Comparator.comparingInt(entry -> entry.getValue().size()));
         withdraw(largest.getKey(), largest.getValue().iterator().next());
     }
 

@@ -117,8 +117,8 @@ public final class Plumtree {
             forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
         } else if (input instanceof GossipInput.LeaveUnconfirmed) {
             forward(cache.published(leftAt - REANNOUNCE_MILLIS, leftAt, true));
-        } else if (input instanceof GossipInput.HandOver of) {
-            handOver(of.peer(), of.topic(), of.local(), now);
+        } else if (input instanceof GossipInput.HandOver handOver) {
+            handOver(handOver.peer(), handOver.topic(), handOver.local(), now);
         } else if (input instanceof GossipInput.Echo echo) {
             onEcho(echo.id(), now);
         } else if (input instanceof GossipInput.NeighborUp up) {
@@ -311,8 +311,8 @@ public final class Plumtree {
     private void onTimer(GossipTimer timer, long now) {
         if (timer instanceof GossipTimer.Flush) {
             announcements.flush();
-        } else if (timer instanceof GossipTimer.Missing of) {
-            graft(of.id());
+        } else if (timer instanceof GossipTimer.Missing missingTimer) {
+            graft(missingTimer.id());
         } else if (timer instanceof GossipTimer.Sweep) {
             sweeping = false;
             cache.expire(now);

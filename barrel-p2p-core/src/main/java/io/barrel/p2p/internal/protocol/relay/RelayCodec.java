@@ -38,11 +38,11 @@ public final class RelayCodec {
     public static ByteBuffer encode(RelayMessage message) {
         RelayHeader.Builder header = RelayHeader.newBuilder();
         ByteBuffer packet = NOTHING;
-        if (message instanceof RelayMessage.Packet of) {
+        if (message instanceof RelayMessage.Packet relayed) {
             header.setPacket(RelayedPacket.newBuilder()
-                    .addAllRoute(names(of.route().nodes()))
-                    .setPosition(of.position()));
-            packet = of.packet();
+                    .addAllRoute(names(relayed.route().nodes()))
+                    .setPosition(relayed.position()));
+            packet = relayed.packet();
         } else if (message instanceof RelayMessage.Request request) {
             header.setRequest(RouteRequest.newBuilder()
                     .setId(request.id())

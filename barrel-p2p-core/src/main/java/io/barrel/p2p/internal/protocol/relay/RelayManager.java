@@ -209,8 +209,8 @@ public final class RelayManager {
     /** A timer fired. */
     public void onTimer(RelayTimer timer, long when) {
         now = when;
-        if (timer instanceof RouterTimer of) {
-            dispatch(new RouterInput.TimerFired(of));
+        if (timer instanceof RouterTimer routerTimer) {
+            dispatch(new RouterInput.TimerFired(routerTimer));
         } else {
             renewing = false;
             relayed.keySet().forEach(node -> effects.emit(new RelayOutput.Renew(node)));

@@ -120,8 +120,8 @@ public abstract class LwwState implements ReplicatedState {
 
     @Override
     public final void handle(StateInput input, long now) {
-        if (input instanceof ReplicaInput of) {
-            map.handle(of, now);
+        if (input instanceof ReplicaInput replicaInput) {
+            map.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute execute) {
             effects.emit(new StateOutput.CommandCompleted(execute.command(), apply(execute.command(), now)));
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
@@ -144,8 +144,8 @@ public abstract class LwwState implements ReplicatedState {
     private void apply(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast(broadcast);
-        } else if (output instanceof StateOutput of) {
-            effects.emit(of);
+        } else if (output instanceof StateOutput stateOutput) {
+            effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             effects.emit(new RefusedUpdate(refused.from(), "an entry of " + name, refused.refusal()));
         } else if (output instanceof ReplicaOutput.Changed changed) {

@@ -47,7 +47,7 @@ final class NeighbourSyncTable {
     /** Those that have not reported a lack of capacity. */
     List<NodeId> withCapacity() {
         return all.entrySet().stream()
-                .filter(of -> of.getValue().hasCapacity())
+                .filter(entry -> entry.getValue().hasCapacity())
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -167,8 +167,8 @@ public abstract class OwnedState implements ReplicatedState {
         now = when;
         if (input instanceof ReplicaInput.Delta delta) {
             delta.entries().forEach(entry -> onDelivered(delta.origin(), entry));
-        } else if (input instanceof ReplicaInput of) {
-            replica.handle(of, now);
+        } else if (input instanceof ReplicaInput replicaInput) {
+            replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute execute) {
             effects.emit(new StateOutput.CommandCompleted(execute.command(), apply(execute.command())));
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
@@ -229,8 +229,8 @@ public abstract class OwnedState implements ReplicatedState {
             onReplaced(changed.before(), changed.after());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast.entries().forEach(broadcasts::add);
-        } else if (output instanceof StateOutput of) {
-            effects.emit(of);
+        } else if (output instanceof StateOutput stateOutput) {
+            effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             refuse(refused.from(), "an entry of " + name, refused.refusal());
             if (refused.refusal() == Refusal.CLOCK_SKEW) {

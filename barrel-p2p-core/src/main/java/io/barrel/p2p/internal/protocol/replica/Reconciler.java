@@ -161,26 +161,26 @@ final class Reconciler {
         request(new SharedStoreOutput.ReadHead());
     }
 
-    private void onResult(SharedStoreInput result, Attempt of, long now) {
-        if (result instanceof SharedStoreInput.Failed || of.outdated || lineages.isStale()) {
+    private void onResult(SharedStoreInput result, Attempt current, long now) {
+        if (result instanceof SharedStoreInput.Failed || current.outdated || lineages.isStale()) {
             retry(now);
         } else if (result instanceof SharedStoreInput.HeadRead read) {
-            of.reconciliation = new Reconciliation(table, config, ports, read.head());
-            aheadOfStore = of.reconciliation.isAheadOfStore();
-            StoreCheckpoint recent = of.reconciliation.checkpointWithin(of.maxAgeMillis, ports.isAlive());
+            current.reconciliation = new Reconciliation(table, config, ports, read.head());
+            aheadOfStore = current.reconciliation.isAheadOfStore();
+            StoreCheckpoint recent = current.reconciliation.checkpointWithin(current.maxAgeMillis, ports.isAlive());
             if (recent == null) {
-                checkLineage(of.reconciliation.lastCheckpoint());
+                checkLineage(current.reconciliation.lastCheckpoint());
                 request(new SharedStoreOutput.ReadDigests());
             } else {
-                end(of, recent, now);
+                end(current, recent, now);
             }
         } else if (result instanceof SharedStoreInput.DigestsRead read) {
-            of.pages = table.digests().differences(read.digests());
-            proceed(of, now);
+            current.pages = table.digests().differences(read.digests());
+            proceed(current, now);
         } else if (result instanceof SharedStoreInput.RowsRead read) {
-            compare(of, read.rows(), now);
+            compare(current, read.rows(), now);
         } else if (result instanceof SharedStoreInput.Repaired) {
-            proceed(of, now);
+            proceed(current, now);
         } else {
             throw new UnhandledCaseException(result);
         }
@@ -201,41 +201,41 @@ final class Reconciler {
     }
 
     /** Goes on after an overflow, because later pages may have the removals that make room. */
-    private void compare(Attempt of, List<SharedRow> rows, long now) {
-        int imported = of.reconciliation().imported();
-        SharedStoreOutput.Repair repair = of.reconciliation().compare(of.pages.remove(), rows);
-        if (of.reconciliation().imported() != imported) {
+    private void compare(Attempt current, List<SharedRow> rows, long now) {
+        int imported = current.reconciliation().imported();
+        SharedStoreOutput.Repair repair = current.reconciliation().compare(current.pages.remove(), rows);
+        if (current.reconciliation().imported() != imported) {
             owner.onImported();
         }
         if (repair.isEmpty()) {
-            proceed(of, now);
+            proceed(current, now);
         } else {
             request(repair);
         }
     }
 
-    private void proceed(Attempt of, long now) {
-        if (!of.pages.isEmpty()) {
-            request(new SharedStoreOutput.ReadRows(of.pages.element()));
-        } else if (of.reconciliation().hasOverflowed()) {
+    private void proceed(Attempt current, long now) {
+        if (!current.pages.isEmpty()) {
+            request(new SharedStoreOutput.ReadRows(current.pages.element()));
+        } else if (current.reconciliation().hasOverflowed()) {
             retry(now);
-        } else if (of.checkpoint == null) {
-            SharedStoreOutput.Repair last = of.reconciliation().finish(lineages, random);
-            of.checkpoint = of.reconciliation().checkpoint(last);
+        } else if (current.checkpoint == null) {
+            SharedStoreOutput.Repair last = current.reconciliation().finish(lineages, random);
+            current.checkpoint = current.reconciliation().checkpoint(last);
             request(last);
         } else {
-            of.reconciliation().onCompleted();
-            end(of, of.checkpoint, now);
+            current.reconciliation().onCompleted();
+            end(current, current.checkpoint, now);
             owner.onReconciled();
         }
     }
 
-    private void end(Attempt of, StoreCheckpoint checkpoint, long now) {
+    private void end(Attempt current, StoreCheckpoint checkpoint, long now) {
         attempt = null;
         hasReconciled = true;
         retryMillis = RETRY.firstMillis();
         schedule(ports.reconcileMillis() + random.nextLong(ports.reconcileMillis() / 10 + 1), now);
-        request(of.reconciliation().result(of.requestId, checkpoint));
+        request(current.reconciliation().result(current.requestId, checkpoint));
     }
 
     /** A store that has failed may come back from a backup, so its checkpoint proves nothing. */

@@ -143,12 +143,12 @@ public final class Replica {
     }
 
     private static void handle(Durable durable, ReplicaInput input) {
-        if (input instanceof SyncInput of) {
-            if (of instanceof SyncInput.HandOver) {
+        if (input instanceof SyncInput syncInput) {
+            if (syncInput instanceof SyncInput.HandOver) {
                 durable.table().future.onClockConfirmed();
                 durable.table().future.onSynchronized();
             }
-            durable.synchronizer().handle(of);
+            durable.synchronizer().handle(syncInput);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
             durable.table().future.onClockConfirmed();
             durable.synchronizer().onNeighbourUp(up.peer());

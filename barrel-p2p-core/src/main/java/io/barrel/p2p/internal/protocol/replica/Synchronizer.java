@@ -221,8 +221,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
             onContactsTried(tried.result());
-        } else if (input instanceof SyncInput.OfSharedStore of) {
-            Objects.requireNonNull(reconciler).handle(of.input(), now);
+        } else if (input instanceof SyncInput.OfSharedStore storeInput) {
+            Objects.requireNonNull(reconciler).handle(storeInput.input(), now);
         } else if (input instanceof SyncInput.Left) {
             left = true;
             history.save();

@@ -48,7 +48,7 @@ final class TombstoneCutoffs {
         List<Candidate> sample = sample(tree);
         int all = sample.stream().mapToInt(Candidate::bytes).sum();
         int seen = sample.stream()
-                .mapToInt(of -> of.changedAt() <= seenUntil ? of.bytes() : 0)
+                .mapToInt(tombstone -> tombstone.changedAt() <= seenUntil ? tombstone.bytes() : 0)
                 .sum();
         int left = all;
         for (Candidate next : sample) {
@@ -84,7 +84,7 @@ final class TombstoneCutoffs {
             int bytes = DurableEntryTable.ENTRY_OVERHEAD_BYTES + removal.bytes();
             sample.add(new Candidate(group, rules.changedAt(removal), bytes, depths.merge(group, bytes, Integer::sum)));
         }
-        sample.sort(Comparator.comparingInt(of -> (of.group().equals(CLEARS) ? Integer.MAX_VALUE : 0) - of.depth()));
+        sample.sort(Comparator.comparingInt(tombstone -> (tombstone.group().equals(CLEARS) ? Integer.MAX_VALUE : 0) - tombstone.depth()));
         return sample;
     }
 

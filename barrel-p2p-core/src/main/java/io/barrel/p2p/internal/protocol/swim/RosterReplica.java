@@ -211,14 +211,14 @@ public final class RosterReplica {
     }
 
     private void onTimer(RosterTimer timer) {
-        if (timer instanceof RosterTimer.OfReplica of) {
-            store.handle(new ReplicaInput.TimerFired(of.timer()), now);
-        } else if (timer instanceof RosterTimer.Suspicion of) {
-            suspicionProtocol.expire(of.node(), now);
+        if (timer instanceof RosterTimer.OfReplica replicaTimer) {
+            store.handle(new ReplicaInput.TimerFired(replicaTimer.timer()), now);
+        } else if (timer instanceof RosterTimer.Suspicion suspicion) {
+            suspicionProtocol.expire(suspicion.node(), now);
         } else if (!local.isJoined()) {
             // The other timers are for a node that is in the cluster.
-        } else if (timer instanceof RosterTimer.Vouch of) {
-            suspicionProtocol.onVouchTimer(of, now);
+        } else if (timer instanceof RosterTimer.Vouch vouch) {
+            suspicionProtocol.onVouchTimer(vouch, now);
         } else if (timer instanceof RosterTimer.ProbeWave) {
             massFailureProbe.onTimer(now);
         } else if (timer instanceof RosterTimer.Probe) {

@@ -116,7 +116,7 @@ final class InboundHandler implements TransportListener {
         }
         statistics.countReceived(message.get());
         dispatch(link, message.get());
-        return message.get() instanceof MessageFrame of ? of.messages() : 1;
+        return message.get() instanceof MessageFrame messageFrame ? messageFrame.messages() : 1;
     }
 
     private void reportIfDeclined(Link link, ProtocolMessage message) {

@@ -159,9 +159,9 @@ final class SyncDriver implements StorageEffects {
                 STORE_PATIENCE_MILLIS);
     }
 
-    private <T> CompletableFuture<T> submit(InFlightLimit of, Consumer<LoopCall<T>> begin) {
+    private <T> CompletableFuture<T> submit(InFlightLimit limit, Consumer<LoopCall<T>> begin) {
         return requests.submit(
-                of,
+                limit,
                 0,
                 LoopCall.Task.of(
                         begin,

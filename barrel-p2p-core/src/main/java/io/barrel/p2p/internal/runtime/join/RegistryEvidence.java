@@ -173,6 +173,6 @@ final class RegistryEvidence {
         } else if (renewals >= RENEWALS_OF_A_SPLIT && renewedAt - renewingSince >= JOIN_MILLIS) {
             cause = Cause.UNREACHABLE;
         }
-        return Optional.ofNullable(cause).map(of -> new Finding(peer, of));
+        return Optional.ofNullable(cause).map(found -> new Finding(peer, found));
     }
 }

@@ -116,9 +116,9 @@ public final class RegistryMonitor implements RegistryCheck {
         outsiders
                 .values()
                 .removeIf(
-                        of -> isMember(of.peer().node()) || (of.isEmpty() && (accepted || !of.excludes(isForeign()))));
+                        evidence -> isMember(evidence.peer().node()) || (evidence.isEmpty() && (accepted || !evidence.excludes(isForeign()))));
         List<Finding> findings = outsiders.values().stream()
-                .flatMap(of -> of.finding(isForeign()).stream())
+                .flatMap(evidence -> evidence.finding(isForeign()).stream())
                 .filter(finding -> !accepted || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
                 .filter(finding -> !suspended || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
                 .toList();
@@ -201,9 +201,9 @@ public final class RegistryMonitor implements RegistryCheck {
         reading = false;
         renewalDue |= !done;
         if (done) {
-            outsiders.forEach((node, of) -> of.onRead(registry.rows().get(node), loop.now()));
+            outsiders.forEach((node, evidence) -> evidence.onRead(registry.rows().get(node), loop.now()));
         } else {
-            outsiders.values().forEach(of -> of.onReadFailed(loop.now()));
+            outsiders.values().forEach(evidence -> evidence.onReadFailed(loop.now()));
         }
         callers.forEach(caller -> caller.accept(current));
         review();
@@ -296,12 +296,12 @@ public final class RegistryMonitor implements RegistryCheck {
     /** The name is not proved, so this leads to a finding only. */
     private void onRefusedIncoming(NodeId node, AuthFailure failure) {
         review();
-        RegistryEvidence of = outsiders.get(node);
-        if (of != null && failure == AuthFailure.COOKIE_MISMATCH) {
+        RegistryEvidence evidence = outsiders.get(node);
+        if (evidence != null && failure == AuthFailure.COOKIE_MISMATCH) {
             if (isYounger(node)) {
-                of.onRegistered();
+                evidence.onRegistered();
             }
-            of.onRefusal(failure, loop.now());
+            evidence.onRefusal(failure, loop.now());
         }
     }
 
@@ -321,27 +321,27 @@ public final class RegistryMonitor implements RegistryCheck {
         NodeId node = failure.node();
         AuthFailure reason = failure.authentication();
         review();
-        RegistryEvidence of = node == null ? null : outsiders.get(node);
-        if (of != null && reason == AuthFailure.DATABASE_UNAVAILABLE) {
-            of.onUnverified(loop.now());
+        RegistryEvidence evidence = node == null ? null : outsiders.get(node);
+        if (evidence != null && reason == AuthFailure.DATABASE_UNAVAILABLE) {
+            evidence.onUnverified(loop.now());
         }
-        if (node == null || reason == null || of == null || !failure.responded() || !failure.isRefusal()) {
+        if (node == null || reason == null || evidence == null || !failure.responded() || !failure.isRefusal()) {
             return reason == AuthFailure.DATABASE_MISMATCH;
         }
-        of.onRefusal(reason, loop.now());
-        if (of.isCopy() || reason != AuthFailure.COOKIE_MISMATCH) {
-            return of.isCopy();
+        evidence.onRefusal(reason, loop.now());
+        if (evidence.isCopy() || reason != AuthFailure.COOKIE_MISMATCH) {
+            return evidence.isCopy();
         }
         boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
         if (!first && !accepted && outsiders.size() < MAX_OUTSIDERS) {
-            of.onPrecedes();
+            evidence.onPrecedes();
         }
         return first;
     }
 
     /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
     public boolean isExcluded() {
-        return !accepted && outsiders.values().stream().anyMatch(of -> of.excludes(isForeign()));
+        return !accepted && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
     }
 
     /** Whether a listed node would admit this one, if it could find it in its table. */

@@ -30,11 +30,11 @@ public final class FatalErrorThreadFactory implements ThreadFactory {
     public Thread newThread(Runnable task) {
         Thread thread = delegate.newThread(task);
         Thread.UncaughtExceptionHandler previous = thread.getUncaughtExceptionHandler();
-        thread.setUncaughtExceptionHandler((of, failure) -> {
+        thread.setUncaughtExceptionHandler((failed, failure) -> {
             if (failure instanceof OutOfMemoryError || failure instanceof LinkageError) {
                 onFatalError.accept(failure);
             } else {
-                previous.uncaughtException(of, failure);
+                previous.uncaughtException(failed, failure);
             }
         });
         return thread;

@@ -157,8 +157,8 @@ public final class NodeStatistics {
 
     /** Counts a timer that has fired, if there is a meter for it. */
     public void count(ProtocolTimer fired) {
-        if (fired instanceof MembershipTimer of) {
-            count(of);
+        if (fired instanceof MembershipTimer membershipTimer) {
+            count(membershipTimer);
         }
     }
 

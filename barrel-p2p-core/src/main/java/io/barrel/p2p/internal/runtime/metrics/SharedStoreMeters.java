@@ -15,13 +15,13 @@ public final class SharedStoreMeters {
 
     /** Registers them. */
     public static void bindTo(MeterRegistry registry, SharedStoreView view, Clock clock) {
-        Gauge.builder(PREFIX + "up", view, of -> of.problem().isEmpty() ? 1 : 0)
+        Gauge.builder(PREFIX + "up", view, current -> current.problem().isEmpty() ? 1 : 0)
                 .description("1 if the last write to the database and the last reconciliation succeeded, else 0")
                 .register(registry);
-        Gauge.builder(PREFIX + "pending", view, of -> of.backlog().rows())
+        Gauge.builder(PREFIX + "pending", view, current -> current.backlog().rows())
                 .description("Local changes not yet in the database")
                 .register(registry);
-        Gauge.builder(PREFIX + "lag", view, of -> of.backlog().lagMillis(clock.millis()) / 1_000.0)
+        Gauge.builder(PREFIX + "lag", view, current -> current.backlog().lagMillis(clock.millis()) / 1_000.0)
                 .description("Age of the oldest change not yet in the database")
                 .baseUnit("seconds")
                 .register(registry);

@@ -195,7 +195,7 @@ public final class SharedStoreDriver {
         calls.call(call, new SharedStoreCalls.Callback<>() {
             @Override
             public void onSuccess(SharedStoreInput result) {
-                problems.onSetAside(stateName, result instanceof SharedStoreInput.Repaired of ? of.setAside() : 0);
+                problems.onSetAside(stateName, result instanceof SharedStoreInput.Repaired repaired ? repaired.setAside() : 0);
                 endedReminders.onResult(stateName, result);
                 feed(stateName, result);
             }

@@ -71,11 +71,11 @@ final class SharedStoreWriter {
 
         @Override
         void addAll(Rows later) {
-            later.rows.forEach((stateName, of) -> of.values().forEach(row -> add(stateName, row, later.since)));
+            later.rows.forEach((stateName, byKey) -> byKey.values().forEach(row -> add(stateName, row, later.since)));
         }
 
         Rows writeTo(SharedStore store, SharedStore.SkewLimit limit) {
-            rows.forEach((stateName, of) -> store.write(stateName, List.copyOf(of.values()), limit));
+            rows.forEach((stateName, byKey) -> store.write(stateName, List.copyOf(byKey.values()), limit));
             return this;
         }
     }

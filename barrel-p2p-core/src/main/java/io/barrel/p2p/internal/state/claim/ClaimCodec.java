@@ -76,15 +76,15 @@ final class ClaimCodec {
         }
         List<HandOver> handed = new ArrayList<>();
         int listed = 0;
-        for (ClaimProto.HandedSeats of : from.getHandedList()) {
-            checkTerm(of.getTerm());
-            listed += of.getSeatsCount();
+        for (ClaimProto.HandedSeats handedSeats : from.getHandedList()) {
+            checkTerm(handedSeats.getTerm());
+            listed += handedSeats.getSeatsCount();
             if (listed > seats) {
                 throw new MalformedInputException("more seats are handed over than the group has");
             }
-            of.getSeatsList().forEach(seat -> checkedSeat(seat, seats));
+            handedSeats.getSeatsList().forEach(seat -> checkedSeat(seat, seats));
             handed.add(
-                    new HandOver(NodeId.of(of.getHeir()), of.getTerm(), Set.copyOf(new TreeSet<>(of.getSeatsList()))));
+                    new HandOver(NodeId.of(handedSeats.getHeir()), handedSeats.getTerm(), Set.copyOf(new TreeSet<>(handedSeats.getSeatsList()))));
         }
         if (from.getJoined() < 0) {
             throw new MalformedInputException("a stamp is negative");
@@ -120,10 +120,10 @@ final class ClaimCodec {
 
     private static Map<Integer, Long> terms(List<ClaimProto.HeldSeats> from, int seats) {
         Map<Integer, Long> terms = new HashMap<>();
-        for (ClaimProto.HeldSeats of : from) {
-            checkTerm(of.getTerm());
-            for (int seat : of.getSeatsList()) {
-                if (terms.put(checkedSeat(seat, seats), of.getTerm()) != null) {
+        for (ClaimProto.HeldSeats heldSeats : from) {
+            checkTerm(heldSeats.getTerm());
+            for (int seat : heldSeats.getSeatsList()) {
+                if (terms.put(checkedSeat(seat, seats), heldSeats.getTerm()) != null) {
                     throw new MalformedInputException("seat " + seat + " is claimed twice");
                 }
             }

@@ -69,9 +69,9 @@ final class ClaimGroup {
 
     /** Has the next review read the claim of a member, even if it was superseded. */
     void reconsider(NodeId member) {
-        ClaimEntry of = superseded.remove(member);
-        if (of != null) {
-            claims.put(member, of);
+        ClaimEntry claimEntry = superseded.remove(member);
+        if (claimEntry != null) {
+            claims.put(member, claimEntry);
         }
     }
 
@@ -88,26 +88,26 @@ final class ClaimGroup {
     void review(Predicate<OwnedEntry> counts, Predicate<OwnedEntry> isLive, long now) {
         Set<NodeId> counting = new HashSet<>();
         Set<Scope> scopes = new HashSet<>();
-        for (ClaimEntry of : claims.values()) {
-            if (counts.test(of.entry())) {
-                counting.add(of.party().node());
-                scopes.add(of.party().scope());
+        for (ClaimEntry claimEntry : claims.values()) {
+            if (counts.test(claimEntry.entry())) {
+                counting.add(claimEntry.party().node());
+                scopes.add(claimEntry.party().scope());
             }
         }
         shared.clear();
         claims.values().stream()
-                .filter(of -> NameSharing.shares(localScope, of.party().scope(), scopes))
-                .forEach(of -> shared.put(of.party().node(), of));
+                .filter(claimEntry -> NameSharing.shares(localScope, claimEntry.party().scope(), scopes))
+                .forEach(claimEntry -> shared.put(claimEntry.party().node(), claimEntry));
         present.clear();
         List<Participant> participants = new ArrayList<>();
         int seats = 0;
         long first = Long.MAX_VALUE;
-        for (ClaimEntry of : shared.values()) {
-            if (counting.contains(of.party().node())) {
-                Claim claim = of.claim();
-                present.put(of.entry().owner(), claim);
+        for (ClaimEntry claimEntry : shared.values()) {
+            if (counting.contains(claimEntry.party().node())) {
+                Claim claim = claimEntry.claim();
+                present.put(claimEntry.entry().owner(), claim);
                 participants.add(
-                        new Participant(of.entry().owner(), claim.eligible(), claim.seats(), claim.priority()));
+                        new Participant(claimEntry.entry().owner(), claim.eligible(), claim.seats(), claim.priority()));
                 if (claim.joined() < first) {
                     first = claim.joined();
                     seats = claim.seats();
@@ -136,10 +136,10 @@ final class ClaimGroup {
 
     /** Leaves the claims of departed members out of later reviews, if they no longer decide who gets a seat. */
     void setAsideSuperseded(Predicate<NodeId> isGone) {
-        for (ClaimEntry of : List.copyOf(claims.values())) {
-            NodeId node = of.entry().owner();
-            if (!present.containsKey(node) && isSuperseded(of.claim()) && isGone.test(node)) {
-                superseded.put(node, of);
+        for (ClaimEntry claimEntry : List.copyOf(claims.values())) {
+            NodeId node = claimEntry.entry().owner();
+            if (!present.containsKey(node) && isSuperseded(claimEntry.claim()) && isGone.test(node)) {
+                superseded.put(node, claimEntry);
                 claims.remove(node);
             }
         }
@@ -162,7 +162,7 @@ final class ClaimGroup {
             return NameSharing.NONE;
         }
         List<ScopedParticipant> parties = claims.values().stream()
-                .filter(of -> isLive.test(of.entry()))
+                .filter(claimEntry -> isLive.test(claimEntry.entry()))
                 .map(ClaimEntry::party)
                 .toList();
         return NameSharing.of(self, localScope, parties, scopes);
@@ -219,9 +219,9 @@ final class ClaimGroup {
     private void findSuccessors() {
         successors.clear();
         Map<Integer, Long> terms = new HashMap<>();
-        shared.values().forEach(of -> of.claim().held().forEach((seat, term) -> terms.merge(seat, term, Math::max)));
-        for (ClaimEntry of : shared.values()) {
-            for (HandOver handOver : of.claim().handOvers()) {
+        shared.values().forEach(claimEntry -> claimEntry.claim().held().forEach((seat, term) -> terms.merge(seat, term, Math::max)));
+        for (ClaimEntry claimEntry : shared.values()) {
+            for (HandOver handOver : claimEntry.claim().handOvers()) {
                 if (claims.containsKey(handOver.successor()) && !shared.containsKey(handOver.successor())) {
                     // A node without a scope has named one of another application, whose claim this node never counts.
                     continue;

@@ -114,22 +114,22 @@ public final class ClaimReplica extends OwnedState {
         } else {
             group(name).put(entry, ClaimCodec.decode(value), new ScopedParticipant(entry.owner(), sent));
         }
-        Set<String> of = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
+        Set<String> groupNames = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
         if (value != null) {
-            of.add(entry.name());
+            groupNames.add(entry.name());
         } else {
-            of.remove(entry.name());
+            groupNames.remove(entry.name());
         }
-        if (of.isEmpty()) {
+        if (groupNames.isEmpty()) {
             byNode.remove(entry.owner());
         }
-        liveness.prune(entry.owner(), incarnation -> hasClaim(entry.owner(), incarnation, of));
+        liveness.prune(entry.owner(), incarnation -> hasClaim(entry.owner(), incarnation, groupNames));
         changed.add(name);
     }
 
     /** Whether there still is a claim that a node made in that incarnation. */
-    private boolean hasClaim(NodeId node, long incarnation, Set<String> of) {
-        return of.stream()
+    private boolean hasClaim(NodeId node, long incarnation, Set<String> groupNames) {
+        return groupNames.stream()
                 .map(name -> entryOf(name, node))
                 .anyMatch(entry -> entry != null && entry.incarnation() == incarnation);
     }

@@ -69,14 +69,14 @@ final class SeatHandOvers {
 
     /** Until when a free seat is reserved for the node to which it was handed. */
     long reservedUntil(int seat, long now) {
-        Reservation of = reservations.get(seat);
-        return of == null ? now : of.since() + RESERVATION_MILLIS;
+        Reservation reservation = reservations.get(seat);
+        return reservation == null ? now : reservation.since() + RESERVATION_MILLIS;
     }
 
     /** Whether a seat is reserved for a node because it was handed to it. */
     boolean isReservedFor(int seat, NodeId node, long now) {
-        Reservation of = reservations.get(seat);
-        return of != null && of.successor().equals(node) && now < of.since() + RESERVATION_MILLIS;
+        Reservation reservation = reservations.get(seat);
+        return reservation != null && reservation.successor().equals(node) && now < reservation.since() + RESERVATION_MILLIS;
     }
 
     /** The hand-overs that this node announces. */

@@ -128,10 +128,10 @@ public final class EvictionReplica implements ReplicatedState {
             // Includes entries that are refused because of clock skew: an extra eviction is harmless.
             delta.entries().forEach(this::onEntry);
             replica.handle(delta, now);
-        } else if (input instanceof ReplicaInput of) {
+        } else if (input instanceof ReplicaInput replicaInput) {
             left &= !(input instanceof ReplicaInput.NeighborUp);
             syncing = true;
-            replica.handle(of, now);
+            replica.handle(replicaInput, now);
             syncing = false;
         } else if (input instanceof StateInput.Execute submitted) {
             effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
@@ -202,8 +202,8 @@ public final class EvictionReplica implements ReplicatedState {
         throw new UnhandledCaseException(command);
     }
 
-    /** @param of the scope of the writer; null if it is not known, nor its release */
-    private void write(Eviction eviction, @Nullable Scope of) {
+    /** @param writerScope the scope of the writer; null if it is not known, nor its release */
+    private void write(Eviction eviction, @Nullable Scope writerScope) {
         boolean legacyOnly = eviction.isOfLegacyKeys();
         boolean isFull = replica.size() >= maxEntries && held(eviction) == null;
         Eviction sent = isFull || legacyOnly ? Eviction.ofAll(eviction.cache()) : eviction;
@@ -214,7 +214,7 @@ public final class EvictionReplica implements ReplicatedState {
         }
         boolean isForAll = now < forwardedUntil && before != null && ByteString.EMPTY.equals(before.value());
         KeyHash unless = legacyOnly ? EvictionBus.LEGACY_KEYS : sent.unless();
-        put(sent, of == null || isForAll ? ByteString.EMPTY : new EvictionValue(of, unless, false).encode());
+        put(sent, writerScope == null || isForAll ? ByteString.EMPTY : new EvictionValue(writerScope, unless, false).encode());
     }
 
     private void keepForCurrentNodes(ReplicaEntry ofAll, String cache) {
@@ -282,8 +282,8 @@ public final class EvictionReplica implements ReplicatedState {
             }
         } else if (output instanceof ReplicaOutput.Broadcast) {
             // It is sent together with others: see write.
-        } else if (output instanceof StateOutput of) {
-            effects.emit(of);
+        } else if (output instanceof StateOutput stateOutput) {
+            effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             effects.emit(new RefusedUpdate(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {

@@ -87,14 +87,14 @@ public final class JobScopes {
      */
     public boolean onEntryChanged(String name, boolean exists) {
         String job = job(name);
-        String of = name.substring(0, name.length() - job.length());
-        if (of.equals(prefix)) {
+        String entryPrefix = name.substring(0, name.length() - job.length());
+        if (entryPrefix.equals(prefix)) {
             return true;
         }
-        if (exists && (of.isEmpty() || prefix.isEmpty())) {
-            others.computeIfAbsent(job, key -> new TreeSet<>()).add(of);
+        if (exists && (entryPrefix.isEmpty() || prefix.isEmpty())) {
+            others.computeIfAbsent(job, key -> new TreeSet<>()).add(entryPrefix);
         } else {
-            others.computeIfPresent(job, (key, all) -> all.remove(of) && all.isEmpty() ? null : all);
+            others.computeIfPresent(job, (key, all) -> all.remove(entryPrefix) && all.isEmpty() ? null : all);
         }
         return false;
     }
@@ -134,8 +134,8 @@ public final class JobScopes {
         return prefixes == null
                 ? List.of()
                 : prefixes.stream()
-                        .<ReplicaEntry>mapMulti((of, entries) -> {
-                            ReplicaEntry entry = reads.apply(ScheduleCodec.key(of + job));
+                        .<ReplicaEntry>mapMulti((otherPrefix, entries) -> {
+                            ReplicaEntry entry = reads.apply(ScheduleCodec.key(otherPrefix + job));
                             if (entry != null) {
                                 entries.accept(entry);
                             }
@@ -145,14 +145,14 @@ public final class JobScopes {
 
     private boolean isShared(String job, ReplicaEntry other, @Nullable ReplicaEntry local) {
         NodeId writer = ScheduleCodec.writer(other);
-        Scope of = writerScope(other);
+        Scope writerScope = writerScope(other);
         NodeId runner = runner(other);
         if (runner != null && !runner.equals(writer) && !runner.equals(ports.self()) && !isParticipant(job, runner)) {
             // It may belong to another application, and then this node would never learn of the end of its run.
-            return local != null && runner.equals(runner(local)) && scope.shares(of);
+            return local != null && runner.equals(runner(local)) && scope.shares(writerScope);
         }
-        return scope.shares(of)
-                || (of.name().isPresent() && isParticipant(job, writer))
+        return scope.shares(writerScope)
+                || (writerScope.name().isPresent() && isParticipant(job, writer))
                 || (local != null && writer.equals(runner(local)));
     }
 
@@ -202,11 +202,11 @@ public final class JobScopes {
     }
 
     private ReplicaEntry nextStep(ReplicaEntry entry) {
-        ScheduleEntry of = ScheduleCodec.decode(entry);
-        int step = of.step() + 1;
+        ScheduleEntry decoded = ScheduleCodec.decode(entry);
+        int step = decoded.step() + 1;
         return new ReplicaEntry(
                 entry.key(),
-                ScheduleCodec.version(of.revision() + (step == 0 ? 1 : 0), step, ports.self()),
+                ScheduleCodec.version(decoded.revision() + (step == 0 ? 1 : 0), step, ports.self()),
                 entry.value());
     }
 

@@ -37,7 +37,7 @@ public final class LockMap {
 
     /** The keys whose values have changed according to a notice of any replicated state. */
     public static Set<ByteString> changed(StateNotice notice) {
-        return notice instanceof MapNotice of ? of.changed().getOrDefault(NAME, Set.of()) : Set.of();
+        return notice instanceof MapNotice mapNotice ? mapNotice.changed().getOrDefault(NAME, Set.of()) : Set.of();
     }
 
     /** The keys that have a value; changes with the map. */

@@ -333,10 +333,10 @@ public final class ReminderScheduler {
 
     /** Reviews the reminders that have changed or are due. Free threads go to the topics that have the fewest, in turn. */
     public void review() {
-        for (Restored of : List.copyOf(restored)) {
-            ScheduleEntryTable entries = topic(of.entry().topic()).entries();
-            if (of.entry().equals(entries.entry(of.entry().name()))) {
-                entries.update(of.entry().name(), of.state());
+        for (Restored reminder : List.copyOf(restored)) {
+            ScheduleEntryTable entries = topic(reminder.entry().topic()).entries();
+            if (reminder.entry().equals(entries.entry(reminder.entry().name()))) {
+                entries.update(reminder.entry().name(), reminder.state());
             }
         }
         restored.clear();

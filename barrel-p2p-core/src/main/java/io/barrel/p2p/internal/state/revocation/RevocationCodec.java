@@ -74,15 +74,15 @@ final class RevocationCodec {
                     + entry.version().size());
         }
         PublicKey issuerKey = issuerKey(entry.key());
-        RevocationValue of = parse(value);
+        RevocationValue parsed = parse(value);
         SignedRevocation revocation = new SignedRevocation(
                 issuerKey,
-                NodeId.of(of.getIssuer()),
+                NodeId.of(parsed.getIssuer()),
                 NodeId.of(entry.key().substring(PublicKey.LENGTH).toString(StandardCharsets.UTF_8)),
-                keys(of.getKeysList()),
-                of.getReason(),
+                keys(parsed.getKeysList()),
+                parsed.getReason(),
                 entry.version().asReadOnlyByteBuffer().getLong(),
-                of.getSignature());
+                parsed.getSignature());
         if (!encode(revocation).equals(entry)) {
             throw new MalformedInputException("a revocation that is not in its standard encoding");
         }

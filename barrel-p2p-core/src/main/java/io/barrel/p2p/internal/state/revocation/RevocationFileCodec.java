@@ -42,7 +42,7 @@ public final class RevocationFileCodec {
     public static byte[] encode(RevocationRegistry registry) {
         RevocationProto.RevocationFile.Builder to =
                 RevocationProto.RevocationFile.newBuilder().setCluster(registry.cluster());
-        registry.held().forEach(of -> to.addRevocations(encode(of)));
+        registry.held().forEach(revocation -> to.addRevocations(encode(revocation)));
         byte[] rest = to.build().toByteArray();
         byte[] bytes = Arrays.copyOf(HEADER, HEADER.length + DIGEST + rest.length);
         System.arraycopy(sha256(rest), 0, bytes, HEADER.length, DIGEST);
@@ -93,16 +93,16 @@ public final class RevocationFileCodec {
         }
     }
 
-    private static StoredRevocation held(RevocationProto.HeldRevocation of, String cluster) {
-        SignedRevocation signed = RevocationCodec.decode(new ReplicaEntry(of.getKey(), of.getVersion(), of.getValue()));
+    private static StoredRevocation held(RevocationProto.HeldRevocation revocation, String cluster) {
+        SignedRevocation signed = RevocationCodec.decode(new ReplicaEntry(revocation.getKey(), revocation.getVersion(), revocation.getValue()));
         if (!signed.isSignedFor(cluster)) {
             throw new MalformedInputException("the revocation of " + signed.node() + " has a wrong signature");
         }
-        return new StoredRevocation(signed, of.getLocal(), liftedFor(of.getLiftedFor()), freed(of));
+        return new StoredRevocation(signed, revocation.getLocal(), liftedFor(revocation.getLiftedFor()), freed(revocation));
     }
 
-    private static Set<String> freed(RevocationProto.HeldRevocation of) {
-        return of.getFreedList().stream().map(RevocationFileCodec::fingerprint).collect(Collectors.toSet());
+    private static Set<String> freed(RevocationProto.HeldRevocation revocation) {
+        return revocation.getFreedList().stream().map(RevocationFileCodec::fingerprint).collect(Collectors.toSet());
     }
 
     private static @Nullable String liftedFor(ByteString fingerprint) {
@@ -116,20 +116,20 @@ public final class RevocationFileCodec {
         return HexFormat.of().formatHex(fingerprint.toByteArray());
     }
 
-    private static RevocationProto.HeldRevocation encode(StoredRevocation of) {
-        ReplicaEntry entry = RevocationCodec.encode(of.signed());
+    private static RevocationProto.HeldRevocation encode(StoredRevocation revocation) {
+        ReplicaEntry entry = RevocationCodec.encode(revocation.signed());
         RevocationProto.HeldRevocation.Builder to = RevocationProto.HeldRevocation.newBuilder()
                 .setKey(entry.key())
                 .setVersion(entry.version())
-                .setLocal(of.local());
+                .setLocal(revocation.local());
         ByteString value = entry.value();
         if (value != null) {
             to.setValue(value);
         }
-        if (of.liftedFor() != null) {
-            to.setLiftedFor(bytes(of.liftedFor()));
+        if (revocation.liftedFor() != null) {
+            to.setLiftedFor(bytes(revocation.liftedFor()));
         }
-        of.freed().stream().sorted().forEach(fingerprint -> to.addFreed(bytes(fingerprint)));
+        revocation.freed().stream().sorted().forEach(fingerprint -> to.addFreed(bytes(fingerprint)));
         return to.build();
     }
 

@@ -75,7 +75,7 @@ public final class RevocationRegistry implements RevocationCheck {
     /** All revocations, newest first. */
     public List<Revocation> all() {
         List<Revocation> all = new ArrayList<>();
-        held().forEach(of -> all.add(toRevocation(of)));
+        held().forEach(revocation -> all.add(toRevocation(revocation)));
         all.sort(NEWEST_FIRST);
         return all;
     }
@@ -100,8 +100,8 @@ public final class RevocationRegistry implements RevocationCheck {
 
     /** Restores the revocations from before the last stop. */
     synchronized void restore(Collection<StoredRevocation> stored) {
-        stored.forEach(of -> held.put(
-                RevocationCodec.key(of.signed().issuerKey(), of.signed().node()), of));
+        stored.forEach(revocation -> held.put(
+                RevocationCodec.key(revocation.signed().issuerKey(), revocation.signed().node()), revocation));
         denyList = buildDenyList();
     }
 
@@ -109,7 +109,7 @@ public final class RevocationRegistry implements RevocationCheck {
     synchronized List<ReplicaEntry> entries() {
         return held.values().stream()
                 .filter(this::isHonoured)
-                .map(of -> RevocationCodec.encode(of.signed()))
+                .map(revocation -> RevocationCodec.encode(revocation.signed()))
                 .toList();
     }
 
@@ -119,13 +119,13 @@ public final class RevocationRegistry implements RevocationCheck {
             return true;
         }
         synchronized (this) {
-            StoredRevocation of = held.get(key);
-            return of != null && of.local();
+            StoredRevocation revocation = held.get(key);
+            return revocation != null && revocation.local();
         }
     }
 
-    private boolean isHonoured(StoredRevocation of) {
-        return of.local() || revokers.contains(of.signed().issuerKey().fingerprint());
+    private boolean isHonoured(StoredRevocation revocation) {
+        return revocation.local() || revokers.contains(revocation.signed().issuerKey().fingerprint());
     }
 
     /**
@@ -196,12 +196,12 @@ public final class RevocationRegistry implements RevocationCheck {
     public synchronized boolean lift(NodeId node, String fingerprint) {
         boolean changed = false;
         for (Map.Entry<ByteString, StoredRevocation> entry : held.entrySet()) {
-            StoredRevocation of = entry.getValue();
-            if (of.signed().node().equals(node) && !fingerprint.equals(of.liftedFor())) {
-                entry.setValue(of.lifted(fingerprint));
+            StoredRevocation revocation = entry.getValue();
+            if (revocation.signed().node().equals(node) && !fingerprint.equals(revocation.liftedFor())) {
+                entry.setValue(revocation.lifted(fingerprint));
                 changed = true;
-            } else if (of.signed().keys().contains(fingerprint) && of.barsKey(fingerprint)) {
-                entry.setValue(of.freed(fingerprint));
+            } else if (revocation.signed().keys().contains(fingerprint) && revocation.barsKey(fingerprint)) {
+                entry.setValue(revocation.freed(fingerprint));
                 changed = true;
             }
         }
@@ -216,23 +216,23 @@ public final class RevocationRegistry implements RevocationCheck {
         Set<NodeId> nodes = new HashSet<>();
         Set<String> keys = new HashSet<>();
         int inForce = 0;
-        for (StoredRevocation of : held.values()) {
-            if (!isHonoured(of)) {
+        for (StoredRevocation revocation : held.values()) {
+            if (!isHonoured(revocation)) {
                 continue;
             }
-            if (of.barsName()) {
+            if (revocation.barsName()) {
                 inForce++;
-                if (!of.signed().node().equals(self)) {
-                    nodes.add(of.signed().node());
+                if (!revocation.signed().node().equals(self)) {
+                    nodes.add(revocation.signed().node());
                 }
             }
-            of.signed().keys().stream().filter(of::barsKey).forEach(keys::add);
+            revocation.signed().keys().stream().filter(revocation::barsKey).forEach(keys::add);
         }
         return new DenyList(Set.copyOf(nodes), Set.copyOf(keys), inForce);
     }
 
-    private Revocation toRevocation(StoredRevocation of) {
-        SignedRevocation signed = of.signed();
+    private Revocation toRevocation(StoredRevocation revocation) {
+        SignedRevocation signed = revocation.signed();
         return new Revocation(
                 signed.node(),
                 signed.keys(),
@@ -240,13 +240,13 @@ public final class RevocationRegistry implements RevocationCheck {
                 Instant.ofEpochMilli(signed.issuedAt()),
                 signed.issuer(),
                 signed.issuerKey().fingerprint(),
-                effect(of));
+                effect(revocation));
     }
 
-    private Effect effect(StoredRevocation of) {
-        if (!isHonoured(of)) {
+    private Effect effect(StoredRevocation revocation) {
+        if (!isHonoured(revocation)) {
             return Effect.NOT_HONOURED;
         }
-        return of.barsName() ? Effect.IN_FORCE : Effect.LIFTED;
+        return revocation.barsName() ? Effect.IN_FORCE : Effect.LIFTED;
     }
 }

@@ -95,8 +95,8 @@ public final class RevocationReplica implements ReplicatedState {
     public void handle(StateInput input, long when) {
         now = when;
         sender = input instanceof ReplicaInput.Received received ? received.from() : null;
-        if (input instanceof ReplicaInput of) {
-            replica.handle(of, now);
+        if (input instanceof ReplicaInput replicaInput) {
+            replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute submitted) {
             Revoke command = (Revoke) submitted.command();
             issue(command.revocation().signed());
@@ -127,8 +127,8 @@ public final class RevocationReplica implements ReplicatedState {
             if (changed.after() != null) {
                 onEntry(changed.after());
             }
-        } else if (output instanceof StateOutput of) {
-            effects.emit(of);
+        } else if (output instanceof StateOutput stateOutput) {
+            effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             effects.emit(new RefusedUpdate(refused.from(), "a revocation", refused.refusal()));
         } else {

@@ -170,8 +170,8 @@ public final class ScheduleReplica implements DurableState {
         now = when;
         scheduler.setNow(when);
         reminders.setNow(when);
-        if (input instanceof ReplicaInput of) {
-            replica.handle(of, now);
+        if (input instanceof ReplicaInput replicaInput) {
+            replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute submitted) {
             effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
         } else if (input instanceof StateInput.Notified notified) {
@@ -231,8 +231,8 @@ public final class ScheduleReplica implements DurableState {
         if (command instanceof ReminderCommand.Set set && !fits(set)) {
             return CommandResult.full(sync().memory());
         }
-        if (command instanceof ReminderCommand of) {
-            return reminders.apply(of);
+        if (command instanceof ReminderCommand reminderCommand) {
+            return reminders.apply(reminderCommand);
         }
         if (command instanceof CheckCommand check) {
             return check.apply(replica, reminders);
@@ -257,9 +257,9 @@ public final class ScheduleReplica implements DurableState {
             changed.add(declare.job());
         } else if (command instanceof ScheduleCommand.Leased leased) {
             onLeased(leased.group(), leased.held());
-        } else if (command instanceof ScheduleCommand.Limit of) {
-            quotas.setLimit(of.limit());
-            of.limit().jobs().stream().sorted().forEach(changed::add);
+        } else if (command instanceof ScheduleCommand.Limit limit) {
+            quotas.setLimit(limit.limit());
+            limit.limit().jobs().stream().sorted().forEach(changed::add);
         } else if (command instanceof ScheduleCommand.TurnOff turnOff) {
             scheduler.turnOff(turnOff.job(), turnOff.off());
             changed.add(turnOff.job());
@@ -365,8 +365,8 @@ public final class ScheduleReplica implements DurableState {
     private void onReplicaOutput(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Changed changes) {
             onEntryReplaced(active(changes.before()), active(changes.after()));
-        } else if (output instanceof StateOutput of) {
-            effects.emit(of);
+        } else if (output instanceof StateOutput stateOutput) {
+            effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             effects.emit(new RefusedUpdate(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {

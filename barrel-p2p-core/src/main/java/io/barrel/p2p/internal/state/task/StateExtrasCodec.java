@@ -15,7 +15,7 @@ final class StateExtrasCodec {
     static void write(JobState state, ReminderValue.Builder value) {
         JobControlState control = state.control();
         if (!control.equals(JobControlState.NONE)) {
-            JobControl.Builder of = JobControl.newBuilder()
+            JobControl.Builder builder = JobControl.newBuilder()
                     .setPaused(control.paused())
                     .setPauseChangedAt(control.pauseChangedAt())
                     .setRequested(control.requested())
@@ -24,11 +24,11 @@ final class StateExtrasCodec {
                     .setPartlyOffAt(control.partlyOffAt());
             PreviousRecurrence former = control.previousRecurrence();
             if (former != null) {
-                of.setFormerRecurrence(former.text())
+                builder.setFormerRecurrence(former.text())
                         .setFormerFirst(former.first())
                         .setFormerUntil(former.until());
             }
-            value.setControl(of);
+            value.setControl(builder);
         }
         AttemptState attempt = state.attempt();
         if (!attempt.equals(AttemptState.NONE)) {
@@ -46,30 +46,30 @@ final class StateExtrasCodec {
         if (!value.hasControl()) {
             return JobControlState.NONE;
         }
-        JobControl of = value.getControl();
+        JobControl control = value.getControl();
         return new JobControlState(
-                of.getPaused(),
-                number(of.getPauseChangedAt()),
-                number(of.getRequested()),
-                of.getOff(),
-                number(of.getPartlyOffAt()),
-                of.getFormerUntil() == 0
+                control.getPaused(),
+                number(control.getPauseChangedAt()),
+                number(control.getRequested()),
+                control.getOff(),
+                number(control.getPartlyOffAt()),
+                control.getFormerUntil() == 0
                         ? null
                         : new PreviousRecurrence(
-                                of.getFormerRecurrence(), number(of.getFormerFirst()), number(of.getFormerUntil())),
-                of.getContinues());
+                                control.getFormerRecurrence(), number(control.getFormerFirst()), number(control.getFormerUntil())),
+                control.getContinues());
     }
 
     static AttemptState attempt(ReminderValue value) {
         if (!value.hasPresentAttempt()) {
             return AttemptState.NONE;
         }
-        ReminderAttempt of = value.getPresentAttempt();
+        ReminderAttempt attempt = value.getPresentAttempt();
         return new AttemptState(
-                of.getAssignee().isEmpty() ? null : NodeId.of(of.getAssignee()),
-                number(of.getAssignedFor()),
-                of.getSupervised(),
-                number(of.getTimeout()),
-                of.getInterrupt());
+                attempt.getAssignee().isEmpty() ? null : NodeId.of(attempt.getAssignee()),
+                number(attempt.getAssignedFor()),
+                attempt.getSupervised(),
+                number(attempt.getTimeout()),
+                attempt.getInterrupt());
     }
 }

@@ -150,8 +150,8 @@ class LocalAddressesTests {
         String stable = "20010db8000000000000000000000003 02 40 00 00     eth0";
         Map<String, Lifetime> lifetimes = HostInterface.lifetime(List.of(temporary, deprecated, stable, "nonsense"));
         List<HostInterface.Address> addresses = lifetimes.entrySet().stream()
-                .map(of -> new HostInterface.Address(
-                        inet("2001:db8::" + of.getKey().charAt(31)), 64, of.getValue()))
+                .map(entry -> new HostInterface.Address(
+                        inet("2001:db8::" + entry.getKey().charAt(31)), 64, entry.getValue()))
                 .toList();
         cards.add(new HostInterface("eth0", 2, Kind.CARD, addresses));
         assertThat(best()).isEqualTo("2001:db8:0:0:0:0:0:3");

@@ -286,9 +286,9 @@ class DiscoveryChainTests {
         }
     }
 
-    private static List<Contact> contacts(DiscoveryChain of) {
+    private static List<Contact> contacts(DiscoveryChain chain) {
         List<Contact> contacts = new ArrayList<>();
-        of.contacts(contacts::add);
+        chain.contacts(contacts::add);
         return contacts;
     }
 }

@@ -88,7 +88,7 @@ final class AttackFixture implements AutoCloseable {
 
     /** Genuine handshakes of somebody with an identity of his own, the same each time, who knows the cookie. */
     HandshakeFactory handshakes(String name) {
-        NodeIdentity identity = identities.computeIfAbsent(name, of -> NodeIdentity.generate(new SecureRandom()));
+        NodeIdentity identity = identities.computeIfAbsent(name, unused -> NodeIdentity.generate(new SecureRandom()));
         return handshakes(name, identity, COOKIE);
     }
 

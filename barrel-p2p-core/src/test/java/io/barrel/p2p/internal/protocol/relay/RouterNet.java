@@ -115,12 +115,12 @@ final class RouterNet {
                 }
                 feed(at, new RouterInput.Connected(connect.node(), reached));
             }
-        } else if (output instanceof RouterOutput.Found of) {
-            found.add(of.route());
-        } else if (output instanceof RouterOutput.NotFound of) {
-            notFound.add(of.target());
-        } else if (output instanceof RouterOutput.Dropped of) {
-            dropped.add(of.from());
+        } else if (output instanceof RouterOutput.Found hit) {
+            found.add(hit.route());
+        } else if (output instanceof RouterOutput.NotFound miss) {
+            notFound.add(miss.target());
+        } else if (output instanceof RouterOutput.Dropped drop) {
+            dropped.add(drop.from());
         } else if (output instanceof RecordingEffects.Schedule schedule) {
             timers.put(at, schedule.timer(RouterTimer.class));
         }

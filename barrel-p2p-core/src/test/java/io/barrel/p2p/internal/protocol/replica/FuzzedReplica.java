@@ -81,11 +81,11 @@ public final class FuzzedReplica {
     }
 
     private EntryDigest held() {
-        ReplicaEntry of = entry.get();
+        ReplicaEntry held = entry.get();
         return new EntryDigest(
-                random.nextInt(4) == 0 ? random.nextLong() : of.keyHash(),
-                random.nextBoolean() ? of.hash() : random.small(),
-                of.version());
+                random.nextInt(4) == 0 ? random.nextLong() : held.keyHash(),
+                random.nextBoolean() ? held.hash() : random.small(),
+                held.version());
     }
 
     private ByteString key() {

@@ -8,10 +8,10 @@ public final class StandaloneReplica {
     private StandaloneReplica() {}
 
     /** Ports without a limit on memory, and without members. */
-    public static SyncPorts ports(StatePorts of) {
+    public static SyncPorts ports(StatePorts ports) {
         return new SyncPorts(
-                of.self(),
-                of.wallMillis(),
+                ports.self(),
+                ports.wallMillis(),
                 new NodeMemory(Long.MAX_VALUE).data(),
                 SyncPorts.MAX_TOMBSTONES,
                 20_000,
@@ -20,7 +20,7 @@ public final class StandaloneReplica {
                 node -> false,
                 new AbsentMembers(),
                 0,
-                of.pauses());
+                ports.pauses());
     }
 
     /** Starts a replicated state, which is synchronized at once. */

@@ -11,7 +11,7 @@ class StreamOpenCodecFuzzTests {
         DecoderContract.survives(
                 input,
                 message -> Optional.of(StreamOpenCodec.decode(message)),
-                (StreamOpenRequest of) -> StreamOpenCodec.encode(of));
+                (StreamOpenRequest request) -> StreamOpenCodec.encode(request));
     }
 
     @FuzzTest
@@ -19,6 +19,6 @@ class StreamOpenCodecFuzzTests {
         DecoderContract.survives(
                 input,
                 message -> Optional.of(StreamOpenCodec.decodeReply(message)),
-                (StreamOpenReply of) -> StreamOpenCodec.encode(of));
+                (StreamOpenReply reply) -> StreamOpenCodec.encode(reply));
     }
 }

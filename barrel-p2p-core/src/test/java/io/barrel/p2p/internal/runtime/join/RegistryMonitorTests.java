@@ -273,7 +273,7 @@ class RegistryMonitorTests {
         @Override
         public Optional<Member> member(NodeId node) {
             return Optional.ofNullable(status)
-                    .map(of -> new Member(node, INCARNATION, of, ADDRESS, Map.of(), Instant.EPOCH, null, null));
+                    .map(memberStatus -> new Member(node, INCARNATION, memberStatus, ADDRESS, Map.of(), Instant.EPOCH, null, null));
         }
 
         @Override
@@ -282,8 +282,8 @@ class RegistryMonitorTests {
         }
 
         @Override
-        public int count(MemberStatus of) {
-            return of == status ? 1 : 0;
+        public int count(MemberStatus memberStatus) {
+            return memberStatus == status ? 1 : 0;
         }
 
         @Override

@@ -69,7 +69,7 @@ class RevocationReplicaFuzzTests {
                     assertThat(emitted.event())
                             .isInstanceOfSatisfying(
                                     NodeRevoked.class,
-                                    of -> assertThat(of.node()).isEqualTo(BAD));
+                                    revocation -> assertThat(revocation.node()).isEqualTo(BAD));
                     inForce = true;
                 }
             }

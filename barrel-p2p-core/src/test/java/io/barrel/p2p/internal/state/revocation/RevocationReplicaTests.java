@@ -42,9 +42,9 @@ class RevocationReplicaTests {
     private final RevocationRegistry registry = registry();
     private final RevocationReplica replica = replica(registry);
 
-    private RevocationReplica replica(RevocationRegistry of) {
+    private RevocationReplica replica(RevocationRegistry revocations) {
         return new RevocationReplica(
-                of, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
+                revocations, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
     }
 
     private void deliver(ReplicaEntry... entries) {

@@ -46,7 +46,7 @@ record LeadersDescriptor(List<Led> leaders, int total, int matching) implements 
             return new Led(
                     election.name(),
                     leader.map(Leader::node).map(NodeId::value).orElse(null),
-                    leader.map(of -> Long.toString(of.fence().term())).orElse(null),
+                    leader.map(current -> Long.toString(current.fence().term())).orElse(null),
                     election.candidates().stream()
                             .limit(LIMIT)
                             .map(NodeId::value)

@@ -66,9 +66,9 @@ record ExceptionEnvelope(List<String> types, @Nullable String message, Map<Strin
                 } else if (name.equals("message") && value == JsonToken.VALUE_STRING) {
                     message = json.getString();
                 } else if (name.equals("properties") && value == JsonToken.START_OBJECT) {
-                    for (String of = json.nextName(); of != null; of = json.nextName()) {
+                    for (String field = json.nextName(); field != null; field = json.nextName()) {
                         json.nextToken();
-                        properties.put(of, CallEnvelope.value(json, bytes));
+                        properties.put(field, CallEnvelope.value(json, bytes));
                     }
                 } else {
                     json.skipChildren();

@@ -46,7 +46,7 @@ final class LockContributor implements EndpointContributor {
         return new LocksDescriptor(
                 held.stream()
                         .limit(MAX_SHOWN)
-                        .map(of -> new Held(of.name(), of.holder().value(), of.until(), of.released()))
+                        .map(lock -> new Held(lock.name(), lock.holder().value(), lock.until(), lock.released()))
                         .toList(),
                 held.size());
     }

@@ -120,13 +120,13 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
 
     /** Null if no more locks are allowed. */
     @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
-    private @Nullable Lease request(LockConfiguration of, @Nullable String task) {
+    private @Nullable Lease request(LockConfiguration configuration, @Nullable String task) {
         synchronized (leases) {
             if (!open) {
                 return null;
             }
             used = true;
-            Lease lease = node.locks().acquire(of.getName(), of.getLockAtMostFor(), of.getLockAtLeastFor(), task);
+            Lease lease = node.locks().acquire(configuration.getName(), configuration.getLockAtMostFor(), configuration.getLockAtLeastFor(), task);
             leases.add(lease);
             lease.ended().thenRun(() -> leases.remove(lease));
             return lease;

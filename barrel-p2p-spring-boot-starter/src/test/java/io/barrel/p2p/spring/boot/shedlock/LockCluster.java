@@ -44,7 +44,7 @@ final class LockCluster implements AutoCloseable {
     }
 
     P2pLockProvider provider(TestNode node) {
-        return providers.computeIfAbsent(node, of -> new P2pLockProvider(of.p2p()));
+        return providers.computeIfAbsent(node, key -> new P2pLockProvider(key.p2p()));
     }
 
     static LockConfiguration configuration(String name, Duration atMost, Duration atLeast) {

@@ -52,12 +52,12 @@ final class TaskRecord {
     }
 
     List<Run> runs(String task) {
-        List<Line> of = lines.stream().filter(line -> line.task().equals(task)).toList();
+        List<Line> taskLines = lines.stream().filter(line -> line.task().equals(task)).toList();
         List<Run> runs = new ArrayList<>();
-        for (int i = 0; i < of.size(); i++) {
-            Line line = of.get(i);
+        for (int i = 0; i < taskLines.size(); i++) {
+            Line line = taskLines.get(i);
             if (line.what().equals("begin")) {
-                long end = of.subList(i + 1, of.size()).stream()
+                long end = taskLines.subList(i + 1, taskLines.size()).stream()
                         .filter(later -> later.node().equals(line.node()))
                         .mapToLong(Line::at)
                         .findFirst()

@@ -53,7 +53,7 @@ public final class MemoryStore implements EntryStore {
 
     private Map<String, List<ReplicaEntry>> copy() {
         Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
-        parts.forEach((part, of) -> entries.put(part, new ArrayList<>(of.values())));
+        parts.forEach((part, byKey) -> entries.put(part, new ArrayList<>(byKey.values())));
         return entries;
     }
 

@@ -235,8 +235,8 @@ final class MessageObservations {
             return "ok";
         }
         Throwable cause = ReplyReader.cause(failure);
-        if (cause instanceof MessagingException of) {
-            return of.failure().word();
+        if (cause instanceof MessagingException messagingFailure) {
+            return messagingFailure.failure().word();
         }
         if (cause instanceof NoSuchServiceException) {
             return "no_service";

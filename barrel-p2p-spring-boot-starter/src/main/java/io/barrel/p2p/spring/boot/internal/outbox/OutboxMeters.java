@@ -12,16 +12,16 @@ public record OutboxMeters(OutboxRelay relay) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Gauge.builder(PREFIX + "pending", relay, of -> of.status().pending())
+        Gauge.builder(PREFIX + "pending", relay, source -> source.status().pending())
                 .description("Committed outbox rows not yet deleted")
                 .register(registry);
-        Gauge.builder(PREFIX + "skipped", relay, of -> of.status().skipped())
+        Gauge.builder(PREFIX + "skipped", relay, source -> source.status().skipped())
                 .description("Outbox rows that this node cannot apply")
                 .register(registry);
-        FunctionCounter.builder(PREFIX + "recovered", relay, of -> of.status().recovered())
+        FunctionCounter.builder(PREFIX + "recovered", relay, source -> source.status().recovered())
                 .description("Outbox rows applied on behalf of their writer")
                 .register(registry);
-        FunctionCounter.builder(PREFIX + "failures", relay, of -> of.status().failures())
+        FunctionCounter.builder(PREFIX + "failures", relay, source -> source.status().failures())
                 .description("Failed attempts to drain the outbox")
                 .register(registry);
     }

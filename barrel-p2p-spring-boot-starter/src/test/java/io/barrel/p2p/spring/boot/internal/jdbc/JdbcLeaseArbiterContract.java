@@ -64,8 +64,8 @@ abstract class JdbcLeaseArbiterContract {
         pool.close();
     }
 
-    private JdbcLeaseArbiter arbiter(Database of, Duration lease) {
-        JdbcLeaseArbiter arbiter = new JdbcLeaseArbiter(of, lease);
+    private JdbcLeaseArbiter arbiter(Database target, Duration lease) {
+        JdbcLeaseArbiter arbiter = new JdbcLeaseArbiter(target, lease);
         arbiters.add(arbiter);
         return arbiter;
     }
