@@ -64,7 +64,7 @@ class AuthenticationTests extends LocalNodesTest {
     }
 
     @Test
-    void strangerWithoutTheCookieOccupiesNoName() {
+    void peerWithoutTheCookieOccupiesNoName() {
         LocalNode a = start("a", auth(TrustMode.TOFU, SECRET));
 
         LocalNode stranger =
@@ -77,7 +77,7 @@ class AuthenticationTests extends LocalNodesTest {
     }
 
     @Test
-    void peerWhoseFirstCookieIsRefusedGetsInWithTheNextAndNothingIsReported() {
+    void peerWhoseFirstCookieIsRefusedIsAdmittedWithTheNextAndNothingIsReported() {
         LocalNode a = start("a", auth(TrustMode.TOFU, SECRET));
 
         LocalNode b = start("b", changing(SECRET, Cookie.of("former")).andThen(to(a))::apply);
@@ -111,7 +111,7 @@ class AuthenticationTests extends LocalNodesTest {
     }
 
     @Test
-    void withoutAuthenticationTheCookieAloneLetsIn() {
+    void withoutAuthenticationTheCookieAloneAdmits() {
         LocalNode a = start("a", authDisabled());
         LocalNode b = start("b", authDisabled().andThen(to(a))::apply);
 

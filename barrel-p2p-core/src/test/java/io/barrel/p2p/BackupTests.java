@@ -73,7 +73,7 @@ class BackupTests extends BackupsTest {
     }
 
     @Test
-    void damagedFileGivesWhatIsLeftOnlyIfItsNameSaysSo() throws IOException {
+    void damagedFileIsSalvagedOnlyIfItsNameSaysSo() throws IOException {
         BarrelP2p node = ready(start("a"));
         String lines = IntStream.range(0, 300)
                 .mapToObj(i -> "{\"map\":\"m\",\"key\":\"" + i + "\",\"value\":\"" + "x".repeat(200) + "\"}\n")
@@ -100,7 +100,7 @@ class BackupTests extends BackupsTest {
     }
 
     @Test
-    void filesAreBoundedAndNamesLeadNowhereElse() throws IOException {
+    void filesAreBoundedAndNamesAllowNoPathTraversal() throws IOException {
         BarrelP2p node = ready(start("a"));
         Backups backups = node.backups();
         for (int i = 0; i < Backups.MAX_FILES; i++) {

@@ -37,7 +37,7 @@ class BroadcastIdTests {
 
     /** A member that could foretell ids could use them up, and the broadcasts that get them would be taken for copies. */
     @Test
-    void idsAreMadeOfWhatNobodyCanForetell() {
+    void idsAreUnpredictable() {
         BarrelP2pConfig config =
                 BarrelP2pConfig.builder().bindAddress("127.0.0.1").dataDir(base).build();
         try (BarrelP2p node = BarrelP2p.create(config, runtime())) {

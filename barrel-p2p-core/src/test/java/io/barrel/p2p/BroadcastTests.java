@@ -67,7 +67,7 @@ class BroadcastTests extends LocalNodesTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefusedAtTheCallerAndHarmsNothing() {
+    void oversizedInputIsRefusedAtTheCallerAndHarmsNothing() {
         List<LocalNode> all = three();
         List<byte[]> received = subscribe(all.get(2));
 
@@ -141,7 +141,7 @@ class BroadcastTests extends LocalNodesTest {
     }
 
     @Test
-    void subscriptionOutlivesARestartAndAStoppedNodeSaysSo() {
+    void subscriptionOutlivesARestartAndAStoppedNodeReportsIt() {
         List<LocalNode> all = three();
         LocalNode restarted = all.get(2);
         List<byte[]> received = subscribe(restarted);

@@ -98,7 +98,7 @@ class ByzantineMemberTests {
     }
 
     @Test
-    void broadcastOneByteTooLargeCostsItsSenderTheLinkAndNobodyElse() {
+    void broadcastOneByteTooLargeClosesOnlyTheLinkOfItsSender() {
         try (LogCapture log = new LogCapture("io.barrel.p2p.engine.Overlay")) {
             broadcast(1, "prices", ByteBuffer.allocate(LARGEST + 1));
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ClusterTests extends LocalNodesTest {
 
     @Test
-    void twoNodesBecomeActivePeersAndSayWhoTheyAre() {
+    void twoNodesBecomeActivePeersAndIdentifyThemselves() {
         LocalNode a = start("a");
         LocalNode b = start("b", to(a));
 
@@ -112,7 +112,7 @@ class ClusterTests extends LocalNodesTest {
     }
 
     @Test
-    void whatFollowsAJoinOrALeaveMayWaitForTheNode() {
+    void dependentStageOfAJoinOrALeaveMayWaitForTheNode() {
         LocalNode a = start("a");
         LocalNode b = start("b", to(a));
         awaitFullMesh(a, b);

@@ -86,7 +86,7 @@ class ConfigBuilderTests {
     private record Tide(int metres) implements PartConfig {}
 
     @Test
-    void partHasTheOptionsThatWereGivenLast() {
+    void replicatedStateHasTheOptionsThatWereGivenLast() {
         BarrelP2pConfig config =
                 BarrelP2pConfig.builder().with(new Tide(1)).with(new Tide(2)).build();
 

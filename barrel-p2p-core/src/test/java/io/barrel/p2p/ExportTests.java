@@ -106,7 +106,7 @@ class ExportTests extends BackupsTest {
     }
 
     @Test
-    void runningReminderIsTriedAgainAndFailedOneStaysFailed() throws IOException {
+    void runningReminderIsRetriedAndFailedOneStaysFailed() throws IOException {
         BarrelP2p from = ready(start("from"));
         CountDownLatch end = new CountDownLatch(1);
         from.reminders().handle("t", occurrence -> {

@@ -116,7 +116,7 @@ class FileTransferTests extends LocalNodesTest {
     }
 
     @Test
-    void interruptedFileGoesOnWhereItEnded() throws IOException, NoSuchAlgorithmException {
+    void interruptedFileResumesAtItsOffset() throws IOException, NoSuchAlgorithmException {
         accept(LENGTH, file -> {
             assertThat(Files.readAllBytes(file.path())).isEqualTo(bytes);
             received.add(file);
@@ -163,7 +163,7 @@ class FileTransferTests extends LocalNodesTest {
 
     @Test
     @Requires(HostFeature.SYMBOLIC_LINKS)
-    void fileArrivesWhileAnotherOneIsTakenAway() throws IOException {
+    void fileArrivesWhileAnotherOneIsRemoved() throws IOException {
         accept(LENGTH, received::add);
         // Is listed, but not there any more when it is accessed.
         Files.createSymbolicLink(directory.resolve("other.part"), directory.resolve("nowhere"));
@@ -409,7 +409,7 @@ class FileTransferTests extends LocalNodesTest {
 
     @Test
     @Tag("long")
-    void gibibyteGoesOnWhereItEnded() throws IOException {
+    void gibibyteResumesAtItsOffset() throws IOException {
         int length = 1 << 30;
         accept(length, received::add);
         Queue<InputStream> contents = new ArrayDeque<>();

@@ -34,7 +34,7 @@ class LifecycleLogTests extends LocalNodesTest {
     private final LogCapture logged = new LogCapture("io.barrel.p2p");
 
     @Test
-    void eachFitsAScreen() throws IOException {
+    void startAndStopLogsFitAScreen() throws IOException {
         LocalNode isolated = new LocalNode(
                 base, "lonely", SECRET.andThen(builder -> builder.contactNodes(List.of("127.0.0.1:9")))::apply);
         try (isolated) {

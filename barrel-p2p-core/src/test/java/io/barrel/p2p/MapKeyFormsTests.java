@@ -109,7 +109,7 @@ class MapKeyFormsTests extends LocalNodesTest {
     }
 
     @Test
-    void ofFormsThatWereWrittenUnawareOfEachOtherTheLatestCounts() {
+    void latestOfConcurrentlyWrittenKeyFormsWins() {
         LocalNode node = start("n0");
         ReplicatedMap<String, String> raw = map(node, MapFormat.TEXT);
         ReplicatedMap<Integer, String> seats = map(node, after);
@@ -159,7 +159,7 @@ class MapKeyFormsTests extends LocalNodesTest {
     }
 
     @Test
-    void keyWithoutEqualsIsFoundByWhatItIsWrittenAs() {
+    void keyWithoutEqualsIsFoundByItsSerializedForm() {
         LocalNode node = start("n0");
         done(map(node, before).put(7, "old"));
         ReplicatedMap<int[], String> seats = map(node, format(key -> key[0] + ",", text -> new int[] {id(text)}));

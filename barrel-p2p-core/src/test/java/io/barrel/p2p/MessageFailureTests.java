@@ -177,7 +177,7 @@ class MessageFailureTests extends MessagesTest {
     }
 
     @Test
-    void stopFailsWhatIsInFlight() {
+    void stopFailsCallsInFlight() {
         two();
         handling().handle("slow", blocking());
         List<CompletionStage<ByteBuffer>> requests =

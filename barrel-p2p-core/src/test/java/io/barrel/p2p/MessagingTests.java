@@ -149,7 +149,7 @@ class MessagingTests extends MessagesTest {
     }
 
     @Test
-    void handlerThatBlocksHoldsUpItsOwnCallersOnly() {
+    void handlerThatBlocksDelaysItsOwnCallersOnly() {
         two();
         handling().handle("slow", blocking());
         handling().handle("quick", MessageHandler.replying(message -> message.payload()));

@@ -108,7 +108,7 @@ class MixedClusterTests {
     }
 
     @Test
-    void upgradeIsTakenBackAndDoneAgain() {
+    void upgradeIsRolledBackAndRepeated() {
         StateNode stale = startOld("stale");
         StateNode first = startNew("node");
         awaitReady();

@@ -118,7 +118,7 @@ class NotRunningTests extends LocalNodesTest {
     }
 
     @Test
-    void keysAndPinsBeforeTheStartAreRefusedInTheSameWords() {
+    void keysAndPinsBeforeTheStartAreRefusedWithTheSameMessage() {
         LocalNode node = node("a", UnaryOperator.identity());
 
         assertThatExceptionOfType(IllegalStateException.class)
@@ -127,7 +127,7 @@ class NotRunningTests extends LocalNodesTest {
     }
 
     @Test
-    void whatNobodyWaitsForIsLoggedOnceForEachTopicAddressAndService() {
+    void fireAndForgetCallIsLoggedOnceForEachTopicAddressAndService() {
         BarrelP2p node = node("a", UnaryOperator.identity()).p2p;
         for (int i = 0; i < 3; i++) {
             node.gossip().publish("news", nothing());

@@ -86,7 +86,7 @@ class ReleasedDataTests {
         }
 
         @Test
-        void identitiesPinsRevocationsAndIncarnationsAreThose() {
+        void identitiesPinsRevocationsAndIncarnationsArePreserved() {
             BarrelP2p n1 = start(N1);
             assertThat(n1.node().orElseThrow().fingerprint()).isEqualTo(KEY1);
             assertThat(n1.node().orElseThrow().incarnation()).isGreaterThan(117_805_193_135_980_544L);
@@ -113,7 +113,7 @@ class ReleasedDataTests {
         }
 
         @Test
-        void nodesMeetAgain() {
+        void nodesReconnect() {
             BarrelP2p n1 = start(N1);
             BarrelP2p n2 = start(N2, contact(n1));
             await().atMost(AWAIT_TIMEOUT)

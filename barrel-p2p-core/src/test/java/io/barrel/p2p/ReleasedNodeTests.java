@@ -139,7 +139,7 @@ class ReleasedNodeTests extends LocalNodesTest {
 
     /** An upgrade that is taken back, and done again. */
     @Test
-    void releasedNodeGoesOnWithADirectoryOfToday() throws IOException, InterruptedException {
+    void releasedNodeStartsWithACurrentDataDirectory() throws IOException, InterruptedException {
         NodeId thief = NodeId.of("thief@test");
         NodeId guest = NodeId.of("guest@test");
         PublicKey stolen = NodeIdentity.generate(new SecureRandom()).publicKey();

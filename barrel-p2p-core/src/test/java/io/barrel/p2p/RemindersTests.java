@@ -42,7 +42,7 @@ class RemindersTests extends LocalNodesTest {
     }
 
     @Test
-    void reminderComesOnOneNodeWithItsPayload() {
+    void reminderFiresOnOneNodeWithItsPayload() {
         start(3, UnaryOperator.identity());
         nodes.forEach(node -> node.p2p.reminders().handle(TRIALS, this::remind));
         Reminders first = nodes.get(0).p2p.reminders();
@@ -67,7 +67,7 @@ class RemindersTests extends LocalNodesTest {
     }
 
     @Test
-    void reminderComesThoughItsOnlyNodeWasOffWhenItWasDue() {
+    void reminderFiresThoughItsOnlyNodeWasOffWhenItWasDue() {
         LocalNode node = node("n0", UnaryOperator.identity()).start();
         Reminders reminders = node.p2p.reminders();
         reminders.handle(TRIALS, this::remind);
@@ -126,7 +126,7 @@ class RemindersTests extends LocalNodesTest {
     }
 
     @Test
-    void reminderThatFailsIsKeptAndComesAgainOnDemand() {
+    void reminderThatFailsIsKeptAndFiresAgainOnDemand() {
         LocalNode node = start("n0");
         List<ReminderFailed> events = new CopyOnWriteArrayList<>();
         node.p2p.subscribe(ReminderFailed.class, events::add);
@@ -158,7 +158,7 @@ class RemindersTests extends LocalNodesTest {
     }
 
     @Test
-    void whatIsNotValidIsRefusedAtOnce() {
+    void invalidInputIsRefusedAtOnce() {
         Reminders reminders = node("n0", UnaryOperator.identity()).p2p.reminders();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> reminders.schedule("barrel_p2p:jobs", "x", Reminder.in(Duration.ZERO)))

@@ -114,7 +114,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedAndCounted() {
+    void writeBeyondTheLimitIsRefusedAndCounted() {
         LocalNode node = start("n0");
         MeterRegistry registry = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(registry);
@@ -145,7 +145,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void whatCannotBeReadIsHidden() {
+    void unreadableValueIsHidden() {
         LocalNode node = start("n0");
         done(node.p2p.maps().map("flags", MapFormat.TEXT, MapFormat.BYTES).put("bad", new byte[] {(byte) 0xFF}));
         done(flags(node).put("good", "1"));
@@ -154,7 +154,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void whatTheFormatCannotReadBackIsRefusedWithoutQuotingIt() {
+    void valueThatDoesNotRoundTripIsRefusedWithoutQuotingIt() {
         MapFormat<String> numbersOnly = new MapFormat<>() {
 
             @Override

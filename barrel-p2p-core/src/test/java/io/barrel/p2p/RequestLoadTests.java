@@ -51,7 +51,7 @@ class RequestLoadTests {
     }
 
     @Test
-    void handlerThatBlocksForOneCallerHoldsUpNeitherOtherAddressesNorOtherCallers() throws InterruptedException {
+    void handlerThatBlocksForOneCallerDelaysNeitherOtherAddressesNorOtherCallers() throws InterruptedException {
         pair.to().p2p.messaging().handle("picky", this::blockForOne);
         CompletableFuture<ByteBuffer> first = request(pair.from(), 1);
         CompletableFuture<ByteBuffer> behind = request(pair.from(), 2);

@@ -61,7 +61,7 @@ class SchedulesTests extends LocalNodesTest {
     }
 
     @Test
-    void jobThatFailsIsTriedAgainAndThenAbandoned() {
+    void jobThatFailsIsRetriedAndThenAbandoned() {
         LocalNode node = start("n0");
         List<JobFailed> events = new CopyOnWriteArrayList<>();
         node.p2p.subscribe(JobFailed.class, events::add);
@@ -84,7 +84,7 @@ class SchedulesTests extends LocalNodesTest {
     }
 
     @Test
-    void whoRetiresEndsItsRunsAndOthersGoOn() {
+    void retiringNodeEndsItsRunsAndOthersContinue() {
         start(2, UnaryOperator.identity());
         CountDownLatch end = new CountDownLatch(1);
         List<NodeId> began = new CopyOnWriteArrayList<>();
@@ -137,7 +137,7 @@ class SchedulesTests extends LocalNodesTest {
     }
 
     @Test
-    void jobGoesOnFromWhereItWasWhenItsOnlyNodeHasRestarted() {
+    void jobResumesFromWhereItWasWhenItsOnlyNodeHasRestarted() {
         LocalNode node = node("n0", UnaryOperator.identity());
         Path kept = base.resolve("n0").resolve("store");
         node.start();

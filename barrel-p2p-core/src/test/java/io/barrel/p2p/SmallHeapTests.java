@@ -71,7 +71,7 @@ class SmallHeapTests {
     }
 
     @Test
-    void callersThatWaitForTheirAnswersAreServedInTurn() throws IOException {
+    void callersThatWaitForTheirAnswersAreServedFairly() throws IOException {
         assertThat(outcomes("callers")).containsExactly("320 ok", "nothing is taken");
         assertBackAtBaseline();
     }

@@ -96,7 +96,7 @@ class StreamsTests extends LocalNodesTest {
     }
 
     @Test
-    void applicationsTalkInBothDirections() throws IOException {
+    void applicationsSendInBothDirections() throws IOException {
         startPair();
         CompletableFuture<PeerStream> seen = new CompletableFuture<>();
         b().p2p.streams().accept("talk", stream -> {
@@ -187,7 +187,7 @@ class StreamsTests extends LocalNodesTest {
     }
 
     @Test
-    void streamsThatNobodyReadsHoldUpNeitherMessagesNorOthers() throws IOException {
+    void streamsThatNobodyReadsDelayNeitherMessagesNorOthers() throws IOException {
         startPair();
         CountDownLatch end = new CountDownLatch(1);
         b().p2p.streams().accept("unread", stream -> end.await());

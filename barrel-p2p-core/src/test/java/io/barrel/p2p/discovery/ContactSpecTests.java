@@ -54,7 +54,7 @@ class ContactSpecTests {
                 "\"host-1:9100\";",
                 "\thost-1:9100\u200B"
             })
-    void whatEditorsAndListsLeaveAroundAContactIsNotMeant(String text) {
+    void paddingAroundAContactIsIgnored(String text) {
         assertThat(ContactSpec.parse(text, 1)).isEqualTo(at("host-1", 9_100));
     }
 
@@ -127,7 +127,7 @@ class ContactSpecTests {
     }
 
     @Test
-    void longTextIsRefusedShortly() {
+    void longTextIsRefusedWithAShortMessage() {
         assertThatExceptionOfType(MalformedInputException.class)
                 .isThrownBy(() -> ContactSpec.parse("h".repeat(1_000_000) + ":1", 1))
                 .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(300));

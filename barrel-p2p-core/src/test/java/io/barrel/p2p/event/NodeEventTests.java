@@ -18,7 +18,7 @@ class NodeEventTests {
     private static final PeerAddress ADDRESS = new PeerAddress("10.0.0.2", 9100);
 
     @Test
-    void everyTypeOfEventHasWords() {
+    void everyEventTypeHasADescription() {
         List<P2pEvent> all = List.of(
                 new PeerUp(NODE),
                 new PeerDown(NODE, DownReason.GRACEFUL),

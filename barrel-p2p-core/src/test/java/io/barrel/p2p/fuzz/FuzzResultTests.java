@@ -15,14 +15,14 @@ class FuzzResultTests {
             """;
 
     @Test
-    void runWithoutAFindingIsGood() {
+    void runWithoutAFindingPasses() {
         FuzzResult result = FuzzResult.of(TARGET, 0, GOOD);
         assertThat(result.isGood()).isTrue();
         assertThat(result.row()).isEqualTo("| Defective.breaksOnItsWord | 90 | 45 | 945 | none |");
     }
 
     @Test
-    void fuzzerThatDidNotRunIsNotGood() {
+    void fuzzerThatDidNotRunFails() {
         assertThat(FuzzResult.of(TARGET, 0, "").isGood()).isFalse();
         assertThat(FuzzResult.of(TARGET, 0, GOOD.replace("units: 90", "units: 0"))
                         .isGood())
@@ -30,13 +30,13 @@ class FuzzResultTests {
     }
 
     @Test
-    void fuzzerThatSeesNoCodeIsNotGood() {
+    void fuzzerThatSeesNoCodeFails() {
         assertThat(FuzzResult.of(TARGET, 0, GOOD.replace("cov: 945 ", "")).isGood())
                 .isFalse();
     }
 
     @Test
-    void processThatFailedIsNotGood() {
+    void failedProcessFailsTheRun() {
         assertThat(FuzzResult.of(TARGET, 1, GOOD).isGood()).isFalse();
     }
 

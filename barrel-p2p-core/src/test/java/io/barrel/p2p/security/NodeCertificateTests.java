@@ -96,7 +96,7 @@ class NodeCertificateTests {
     }
 
     @Test
-    void certificateMadeElsewhereIsTaken() {
+    void certificateMadeElsewhereIsAccepted() {
         for (SelfSigned made : List.of(SelfSigned.ec("secp256r1"), SelfSigned.rsa(2_048))) {
             NodeCertificate taken = NodeCertificate.of(made.key(), made.x509());
             assertThat(taken.x509()).isEqualTo(made.x509());

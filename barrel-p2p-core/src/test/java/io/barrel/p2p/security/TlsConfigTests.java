@@ -17,13 +17,13 @@ class TlsConfigTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"PT1H", "P30D", "P3649D"})
-    void rotationMayBeSoLongBeforeTheEnd(Duration before) {
+    void rotationLeadTimeWithinBoundsIsAccepted(Duration before) {
         assertThat(new TlsConfig(before, null).autoRotateBefore()).isEqualTo(before);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PT59M", "PT0S", "P3650D"})
-    void rotationMayNotBeSoLongBeforeTheEnd(Duration before) {
+    void rotationLeadTimeOutOfBoundsIsRefused(Duration before) {
         assertThatExceptionOfType(InvalidConfigurationException.class)
                 .isThrownBy(() -> new TlsConfig(before, null))
                 .withMessageStartingWith("tls.auto-rotate-before=")

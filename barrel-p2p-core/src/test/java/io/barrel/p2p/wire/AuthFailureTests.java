@@ -35,7 +35,7 @@ class AuthFailureTests {
     }
 
     @Test
-    void wordsOfOtherVersionsAreInternalErrors() {
+    void reasonCodesOfOtherVersionsAreInternalErrors() {
         assertThat(AuthFailure.ofWord("key_mismatch")).isEqualTo(AuthFailure.KEY_MISMATCH);
         assertThat(AuthFailure.ofWord("quantum_mismatch")).isEqualTo(AuthFailure.INTERNAL_ERROR);
     }

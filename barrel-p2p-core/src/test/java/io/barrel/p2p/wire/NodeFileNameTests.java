@@ -28,7 +28,7 @@ class NodeFileNameTests {
     }
 
     @Property
-    void noTwoNodesShareAFileEvenWhereCaseIsNotToldApart(Inputs inputs) {
+    void noTwoNodesShareAFileEvenOnACaseInsensitiveFileSystem(Inputs inputs) {
         NodeId one = node(inputs);
         NodeId other = node(inputs);
         String first = one.fileName().toLowerCase(Locale.ROOT);

@@ -73,7 +73,7 @@ class NodeIdTests {
     }
 
     @Property
-    void anyTextIsANameOrRefusedWithAPrintableSentence(Inputs inputs) {
+    void anyTextIsANameOrRefusedWithAPrintableMessage(Inputs inputs) {
         String text = inputs.string();
         try {
             NodeId node = NodeId.of(text);

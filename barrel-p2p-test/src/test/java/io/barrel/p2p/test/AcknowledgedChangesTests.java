@@ -197,7 +197,7 @@ class AcknowledgedChangesTests {
     }
 
     @Test
-    void cancellationsInManyTopicsLeaveRoomForNewTopics() {
+    void cancellationsInManyTopicsLeaveCapacityForNewTopics() {
         IntStream.range(0, Reminders.MAX_TOPICS).forEach(topic -> reminders(one).cancel("t" + topic, "r"));
 
         done(reminders(one).schedule("new", "r", TOMORROW));
@@ -246,7 +246,7 @@ class AcknowledgedChangesTests {
     }
 
     @Test
-    void handOverPassesOverMembersThatLeaveOrAreSilent() {
+    void handOverSkipsMembersThatLeaveOrAreSilent() {
         TestNode silent = cluster.add();
         TestNode stays = cluster.add();
         cluster.advance(Duration.ofSeconds(5));

@@ -143,7 +143,7 @@ class CacheSimTests {
     /** Nodes read and write while the network partitions, machines pause and restart, and messages are lost. */
     @ParameterizedTest
     @ValueSource(ints = {0, 20, 40, 60, 80})
-    void whenAllIsWellAgainNoCacheHasAnOutdatedValue(int from) {
+    void afterRecoveryNoCacheHasAnOutdatedValue(int from) {
         for (int seed = from; seed < from + 20; seed++) {
             play(seed);
         }

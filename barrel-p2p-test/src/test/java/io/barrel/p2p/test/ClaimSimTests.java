@@ -101,7 +101,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void halvesHaveAHolderEachAndOneWhenTheyMeet() {
+    void halvesHaveAHolderEachAndOneAfterHealing() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3)).partition(range(0, 5)).settle(Duration.ofSeconds(30));
         assertThat(watch.holders(0)).hasSize(2);
@@ -111,7 +111,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void smallerPartGivesUpWithoutEnoughCandidates() {
+    void minorityStepsDownWithoutEnoughCandidates() {
         enterAll(new ClaimOptions(1, Placement.FIRST, false, 0, false, 6, 0));
         cluster.settle(Duration.ofSeconds(3)).partition(range(0, 4)).settle(Duration.ofSeconds(30));
         assertThat(watch.holders(0)).hasSize(1).allMatch(node -> node >= 4);

@@ -162,7 +162,7 @@ class ClockSimTests {
     }
 
     @Test
-    void runningClusterWhoseClocksWereAllAheadIsSetRightWithoutLosingAnybody() {
+    void runningClusterWhoseClocksWereAllAheadIsCorrectedWithoutLosingAnybody() {
         clock(HOUR, 0, 1, 2, 3, 4, 5);
         cluster.start(all());
         seconds(60);
@@ -185,7 +185,7 @@ class ClockSimTests {
     }
 
     @Test
-    void clusterThatIsRestartedWithRightClocksAfterARunAheadIsWhole() {
+    void clusterThatIsRestartedWithRightClocksAfterARunAheadIsConnected() {
         clock(HOUR, 0, 1, 2, 3, 4, 5);
         cluster.start(all());
         seconds(60);

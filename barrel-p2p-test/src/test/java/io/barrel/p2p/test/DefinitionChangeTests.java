@@ -124,7 +124,7 @@ class DefinitionChangeTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void reminderThatIsScheduledAtEachStartComesForATimeThatItMissed(boolean synchronizedFirst) {
+    void reminderThatIsScheduledAtEachStartFiresForATimeThatItMissed(boolean synchronizedFirst) {
         handle(0);
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
         nodes.until(() -> !nodes.runs.isEmpty());
@@ -160,7 +160,7 @@ class DefinitionChangeTests {
     }
 
     @Test
-    void nodeWithAnOutdatedDiskDoesNotRepeatWhatCameMeanwhile() {
+    void nodeWithAnOutdatedDiskDoesNotRepeatWhatFiredMeanwhile() {
         Reminder all = Reminder.every(Duration.ofSeconds(5)).missed(Missed.ALL);
         handle(0);
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", all));

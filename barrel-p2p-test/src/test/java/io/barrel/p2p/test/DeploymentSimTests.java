@@ -104,7 +104,7 @@ class DeploymentSimTests {
     }
 
     @Test
-    void nodeThatStopsJustAfterAPartitionHandsOverToAMemberThatItTookForDead() {
+    void nodeThatStopsJustAfterAPartitionHandsOverToAMemberThatItPresumedDead() {
         List<DeployedNode> nodes = start(0, 2);
         deployment.isolate(List.of(nodes.get(1)));
         write(nodes.get(1), MAP, "k", 1);

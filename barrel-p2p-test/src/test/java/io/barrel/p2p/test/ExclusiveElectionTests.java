@@ -86,7 +86,7 @@ class ExclusiveElectionTests {
     }
 
     @Test
-    void withoutTheArbiterNobodyLeadsOrIsSaidTo() {
+    void withoutTheArbiterNobodyLeadsOrIsReportedAsLeader() {
         TestNode leader = elect();
         Leadership leadership = leaders.leadership(leader);
         MeterRegistry meters = new SimpleMeterRegistry();
@@ -116,7 +116,7 @@ class ExclusiveElectionTests {
     }
 
     @Test
-    void candidatesThatCannotReachTheArbiterGiveWay() {
+    void candidatesThatCannotReachTheArbiterYield() {
         TestNode leader = elect();
         TestNode last = cluster.nodes.node(leader.equals(cluster.nodes.node(2)) ? 1 : 2);
         cluster.connections().forEach(connection -> connection.hanging = Set.of("election:rollup"));

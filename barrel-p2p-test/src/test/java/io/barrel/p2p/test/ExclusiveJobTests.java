@@ -135,7 +135,7 @@ class ExclusiveJobTests {
     }
 
     @Test
-    void runKeepsTheLeaseWhenItsNodeIsCutOffAndRetires() {
+    void runKeepsTheLeaseWhenItsNodeIsPartitionedAndRetires() {
         AtomicInteger runsAtItsEnd = new AtomicInteger();
         schedule(PERIOD, (node, occurrence) -> {
             if (runs.size() == 1) {

@@ -155,7 +155,7 @@ class FailoverTests {
     }
 
     @Test
-    void memberThatOneNodeHearsSurvivesTheRefusalsOfAllOthers() {
+    void memberThatOneNodeReachesSurvivesTheRefusalsOfAllOthers() {
         start(5, 1);
         TestNode rejected = cluster.node(4);
 

@@ -90,7 +90,7 @@ class HangingRunTests {
     }
 
     @Test
-    void reminderThatComesOnceAndHangsIsShownEvenAfterItsCancellation() {
+    void oneShotReminderThatHangsIsShownEvenAfterItsCancellation() {
         nodes.at(0).reminders.handle("topic", occurrence -> nodes.blockWhile(() -> true));
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", Reminder.in(Duration.ZERO)));
         nodes.advance(55);
@@ -138,7 +138,7 @@ class HangingRunTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void runThatIgnoresItsInterruptIsShownAndTheOtherNodeGoesOn(boolean asJob) {
+    void runThatIgnoresItsInterruptIsShownAndTheOtherNodeContinues(boolean asJob) {
         Run run = begin(asJob, JobOptions.builder().timeout(FIVE_SECONDS).build(), occurrence -> {
             if (nodes.runs.size() == 1) {
                 nodes.blockWhile(() -> hangs);

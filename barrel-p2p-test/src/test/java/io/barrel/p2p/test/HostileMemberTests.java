@@ -153,7 +153,7 @@ class HostileMemberTests {
     }
 
     @Test
-    void lieThatComesByAntiEntropyIsOutdoneByItsVictim() {
+    void falseEntryFromAntiEntropyIsRefutedByItsVictim() {
         ReplicaEntry lie = entry(VICTIM_NAME, victim().incarnation(), 7, LEFT, null);
         cluster.protocols().machine(LIAR).roster().install(Map.of(VICTIM_NAME, lie));
         cluster.settle(Duration.ofMinutes(10));
@@ -167,7 +167,7 @@ class HostileMemberTests {
     }
 
     @Test
-    void impossibleEntryInAReplicaIsNotPassedOnAndGivesWayThere() {
+    void impossibleEntryInAReplicaIsNotForwardedAndIsReplacedThere() {
         long future = victim().incarnation() + (Duration.ofHours(1).toMillis() << 16);
         ReplicaEntry lie = entry(VICTIM_NAME, future, 0, DEAD, LIAR_NAME);
         cluster.protocols().machine(LIAR).roster().install(Map.of(VICTIM_NAME, lie));

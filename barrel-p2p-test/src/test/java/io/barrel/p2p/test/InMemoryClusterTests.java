@@ -48,7 +48,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void nothingHappensWhileTimeStandsStill() {
+    void nothingHappensUnlessTimeAdvances() {
         try (InMemoryCluster cluster = cluster(2)) {
             assertThat(cluster.events()).isEmpty();
             assertThat(cluster.now()).isZero();
@@ -87,7 +87,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void handlerIsAskedBackWhileItWaits() {
+    void handlerIsCalledBackWhileItWaits() {
         try (InMemoryCluster cluster = cluster(2)) {
             cluster.awaitConnected();
             for (int i = 0; i < 2; i++) {
@@ -211,7 +211,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void partitionedSidesLoseEachOtherAndMeetAgain() {
+    void partitionedSidesLoseEachOtherAndReconnect() {
         try (InMemoryCluster cluster = cluster(4)) {
             cluster.awaitConnected();
             cluster.advance(MINUTE);
@@ -263,7 +263,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void stoppedNodeIsSeenToLeaveInOrder() {
+    void stoppedNodeIsSeenToLeaveGracefully() {
         try (InMemoryCluster cluster = cluster(2)) {
             cluster.awaitConnected();
 
@@ -276,7 +276,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void removedNodeLeavesForGoodAndOthersJoinWithoutIt() {
+    void removedNodeLeavesPermanentlyAndOthersJoinWithoutIt() {
         try (InMemoryCluster cluster = cluster(3)) {
             cluster.awaitConnected();
 
@@ -291,7 +291,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void pausedNodeIsTakenForLostAndJoinsAgainWhenItGoesOn() {
+    void pausedNodeIsPresumedLostAndJoinsAgainWhenItResumes() {
         try (InMemoryCluster cluster = cluster(3)) {
             cluster.awaitConnected();
             cluster.advance(MINUTE);
@@ -324,7 +324,7 @@ class InMemoryClusterTests {
     }
 
     @Test
-    void lineThatIsCutOneWayOnlyIsLostAtBothEnds() {
+    void linkWithAOneWayPartitionIsLostAtBothEnds() {
         try (InMemoryCluster cluster = cluster(2)) {
             cluster.awaitConnected();
 

@@ -36,7 +36,7 @@ class InMemorySchedulesTests {
     }
 
     @Test
-    void threeDaysPassQuicklyAndEachJobAndReminderComesAtItsTime() {
+    void threeDaysPassQuicklyAndEachJobAndReminderFiresAtItsTime() {
         try (InMemoryCluster cluster = TestCluster.inMemory(2)) {
             Instant start = cluster.clock().instant();
             cluster.nodes().forEach(node -> {
@@ -80,7 +80,7 @@ class InMemorySchedulesTests {
     }
 
     @Test
-    void jobOfANodeThatCrashesGoesOnElsewhere() {
+    void jobOfANodeThatCrashesFailsOver() {
         try (InMemoryCluster cluster = TestCluster.inMemory(3)) {
             cluster.nodes().forEach(node -> schedule(cluster, node));
             cluster.advanceUntil(() -> !late.isEmpty(), Duration.ofHours(2));

@@ -67,7 +67,7 @@ class JobOperationTests {
     }
 
     @Test
-    void pauseOutlastsARestartOfAllNodesAndNothingIsMadeUpFor() {
+    void pauseOutlastsARestartOfAllNodesAndNothingIsCaughtUp() {
         have(2, occurrence -> {});
         nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
         nodes.advance(2);
@@ -153,7 +153,7 @@ class JobOperationTests {
     }
 
     @Test
-    void handlerOfAReminderIsInterruptedAndComesAgainElsewhere() {
+    void handlerOfAReminderIsInterruptedAndRunsAgainElsewhere() {
         for (int node = 0; node < OPERATOR; node++) {
             nodes.at(node)
                     .reminders
@@ -218,7 +218,7 @@ class JobOperationTests {
     }
 
     @Test
-    void jobThatIsDeletedDuringAPartitionGoesOnAfterIt() {
+    void jobThatIsDeletedDuringAPartitionContinuesAfterIt() {
         have(2, occurrence -> {});
         nodes.cluster.partition(node(OPERATOR));
         nodes.advance(60);

@@ -49,7 +49,7 @@ class JobTimingTests {
     }
 
     @Test
-    void jobThatWasOffEverywhereIsNotUnattendedAndMakesUpForNothing() {
+    void jobThatWasOffEverywhereIsNotUnattendedAndCatchesUpOnNothing() {
         have(0);
         have(1);
         for (int node = 0; node < 2; node++) {
@@ -70,7 +70,7 @@ class JobTimingTests {
     }
 
     @Test
-    void jobThatIsOffOnSomeNodesStillMakesUpForARestartOfTheOthers() {
+    void jobThatIsOffOnSomeNodesStillCatchesUpAfterARestartOfTheOthers() {
         nodes.at(0).jobs.turnOff("job");
         restart(1);
         have(1);
@@ -84,7 +84,7 @@ class JobTimingTests {
     }
 
     @Test
-    void jobThatWasOffOnSomeNodesForLongMakesUpForADeploymentOfAll() {
+    void jobThatWasOffOnSomeNodesForLongCatchesUpAfterADeploymentOfAll() {
         have(1);
         restart(0).jobs.turnOff("job");
         nodes.advance(31 * 60);

@@ -164,7 +164,7 @@ class JoiningTests {
     }
 
     @Test
-    void nodeWhoseOnlyContactHasLeftInOrderDoesNotWarn() {
+    void nodeWhoseOnlyContactHasLeftGracefullyDoesNotWarn() {
         BarrelP2p old = start(node(A, host(1)), host(1));
         start(node(B, host(2)).contactNodes(List.of(contact(host(1)))), host(2));
         advance(5);
@@ -310,7 +310,7 @@ class JoiningTests {
     }
 
     @Test
-    void refusedStrangersAreOneProblemThatEndsWhenTheyGiveUp() {
+    void refusedNonMembersAreOneProblemThatEndsWhenTheyGiveUp() {
         BarrelP2p seed = start(node(A, host(1)), host(1));
         List<BarrelP2p> strangers =
                 IntStream.rangeClosed(2, 4).mapToObj(this::member).toList();

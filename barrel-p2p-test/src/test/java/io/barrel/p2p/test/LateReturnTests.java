@@ -67,7 +67,7 @@ class LateReturnTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void crashSoonAfterWritesBringsNothingBack(boolean database) {
+    void crashSoonAfterWritesResurrectsNothing(boolean database) {
         TestNode writer = writerAmong(3, database);
         nodes.crash(writer);
         removeAndForget(nodes.node(1));
@@ -77,7 +77,7 @@ class LateReturnTests {
     }
 
     @Test
-    void oldDiskAmongNodesThatStartTogetherBringsNothingBack() {
+    void oldDiskAmongNodesThatStartTogetherResurrectsNothing() {
         writerAmong(4, false);
         // The founder has no contacts, so it would be synchronized at once.
         nodes.remove(nodes.node(0));
@@ -105,7 +105,7 @@ class LateReturnTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void loneNodeBringsNothingBackIntoTheDatabase(boolean paused) {
+    void loneNodeResurrectsNothingIntoTheDatabase(boolean paused) {
         TestNode writer = writerAmong(1, true);
         nodes.pause(writer);
         TestNode successor = add(true);
@@ -122,7 +122,7 @@ class LateReturnTests {
     }
 
     @Test
-    void nothingIsSetAsideIfAllSlept() {
+    void nothingIsSetAsideIfAllWerePaused() {
         TestNode writer = writerAmong(3, false);
         nodes.partition(writer);
         nodes.pause(writer);

@@ -20,7 +20,7 @@ class LatencyTests {
     }
 
     @Test
-    void uniformWaysFillTheirBounds() {
+    void uniformLatenciesFillTheirBounds() {
         double[] ways = sorted(Latency.uniform(2, 12));
         assertThat(ways[0]).isBetween(2.0, 2.1);
         assertThat(ways[5_000]).isCloseTo(7, within(0.2));
@@ -28,14 +28,14 @@ class LatencyTests {
     }
 
     @Test
-    void logNormalWaysHaveTheirMedianAndALongTail() {
+    void logNormalLatenciesHaveTheirMedianAndALongTail() {
         double[] ways = sorted(Latency.logNormal(20, 0.5));
         assertThat(ways[5_000]).isCloseTo(20, within(0.5));
         assertThat(ways[9_750]).isCloseTo(20 * Math.exp(0.5 * 1.96), within(2.0));
     }
 
     @Test
-    void wayBetweenDatacentresIsLongerThanOneWithin() {
+    void latencyBetweenDatacentresIsHigherThanWithinOne() {
         Latency latency = Latency.twoDatacentres(1, 40);
         assertThat(latency.zone(4)).isEqualTo(latency.zone(6)).isNotEqualTo(latency.zone(5));
         assertThat(latency.base(4, 6, 77)).isBetween(1.0, 1.5);

@@ -82,7 +82,7 @@ class LocalServiceTests {
     }
 
     @Test
-    void memberThatOffersTheServiceGoesBeforeTheLocalOne() {
+    void memberThatOffersTheServiceIsPreferredToTheLocalOne() {
         registerLocally();
         other.p2p().services().register(SERVICE, Map.of(), answering("other"));
         cluster.advance(TIMEOUT);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  *       HyParViewTests.unknownEdgeIsAnsweredOncePerPeriodAndOnlyForWalks}, and {@code
  *       evictedPeerIsSentToTheNewcomerAndLearnsOfItThroughDisconnect}
  *   <li>restarted peer with the same key is not heard again: {@code
- *       OverlayTests.nodeThatRestartsBeforeItsCrashIsNoticedIsHeardAgain}, {@code
+ *       OverlayTests.nodeThatRestartsBeforeItsCrashIsNoticedIsReachableAgain}, {@code
  *       LinkTableTests.newerIncarnationEndsTheOldLinkFirst}
  *   <li>simultaneous dial leaves zero or two links: {@code LinkTableTests.crossingDialsKeepTheDialOfTheSmallerName}, {@code
  *       OverlayTests.fault3TwoNodesThatJoinEachOtherAtTheSameMomentAgree}
@@ -59,7 +59,7 @@ class NamedRegressionTests {
     }
 
     @Test
-    void packetLossInOneDirectionEndsTheEdgeOnBothSidesOnceAndLeavesTheOverlayWhole() {
+    void packetLossInOneDirectionEndsTheEdgeOnBothSidesOnceAndLeavesTheOverlayConnected() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = cluster(seed);
             int neighbors = cluster.views(5).active().size();

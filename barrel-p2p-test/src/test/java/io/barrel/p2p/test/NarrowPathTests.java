@@ -53,7 +53,7 @@ class NarrowPathTests {
     }
 
     @Test
-    void pathThatBecomesNarrowerHoldsUpFramesForAMomentOnly() {
+    void pathThatBecomesNarrowerDelaysFramesForAMomentOnly() {
         assertThat(request(a, b, LARGE).join()).isEqualTo(LARGE);
         List<Instant> links = links();
         narrow();

@@ -51,7 +51,7 @@ class OverlayGraphTests {
     }
 
     @Test
-    void messageTakesTheFastestWayNotTheOneOfFewestHops() {
+    void messageTakesTheFastestPathNotTheOneOfFewestHops() {
         OverlayGraph detour = new OverlayGraph(
                 new int[][] {{1, 2}, {0, 2}, {0, 1}}, bits(3), (from, to) -> from + to == 2 && from != to ? 100 : 10);
         OverlayGraph.Delivery delivery = detour.delivery(0);
@@ -75,7 +75,7 @@ class OverlayGraphTests {
     }
 
     @Test
-    void degreesAreCountedByWhoHasWhomInView() {
+    void degreesFollowTheActiveViews() {
         assertThat(KITE.degrees()).isEqualTo(Map.of(1, 1, 2, 2, 3, 1));
         OverlayGraph star = graph(new int[][] {{}, {0}, {0}, {0}});
         assertThat(star.degrees()).isEqualTo(Map.of(0, 1, 1, 3));
@@ -83,7 +83,7 @@ class OverlayGraphTests {
     }
 
     @Test
-    void componentsHangTogetherByEdgesThatBothEndsHave() {
+    void componentsAreConnectedByEdgesThatBothEndsHave() {
         assertThat(graph(new int[][] {{1}, {0}, {1, 3}, {2}, {}}).components()).containsExactly(2, 2, 1);
     }
 

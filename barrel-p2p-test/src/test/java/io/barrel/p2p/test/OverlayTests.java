@@ -74,7 +74,7 @@ class OverlayTests {
     }
 
     @Test
-    void leaverThatJoinsAgainIsTakenIn() {
+    void leaverThatJoinsAgainIsAccepted() {
         SimCluster cluster =
                 SimCluster.of(12).seed(4).checking().joinedThrough(first()).settle(MINUTE);
         cluster.leave(node(7)).settle(Duration.ofSeconds(5)).join(7, 3).settle(MINUTE);
@@ -82,7 +82,7 @@ class OverlayTests {
     }
 
     @Test
-    void nodeThatStopsInOrderIsNoFailure() {
+    void nodeThatStopsGracefullyIsNoFailure() {
         SimCluster cluster =
                 SimCluster.of(12).seed(4).checking().joinedThrough(first()).settle(MINUTE);
         cluster.stop(node(7)).settle(MINUTE);
@@ -111,7 +111,7 @@ class OverlayTests {
     }
 
     @Test
-    void nodeThatRestartsBeforeItsCrashIsNoticedIsHeardAgain() {
+    void nodeThatRestartsBeforeItsCrashIsNoticedIsReachableAgain() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = SimCluster.of(12)
                     .seed(seed)
@@ -134,7 +134,7 @@ class OverlayTests {
     }
 
     @Test
-    void isolatedNodeSeeksContactsForEverAndComesBack() {
+    void isolatedNodeSeeksContactsForeverAndComesBack() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = SimCluster.of(12)
                     .seed(seed)

@@ -99,7 +99,7 @@ class QuicClusterTests {
     }
 
     @Test
-    void partitionedSidesLoseEachOtherAndMeetAgain() {
+    void partitionedSidesLoseEachOtherAndReconnect() {
         try (QuicCluster cluster = cluster(3)) {
             cluster.awaitConnected();
             TestNode alone = cluster.node(2);
@@ -114,7 +114,7 @@ class QuicClusterTests {
     }
 
     @Test
-    void lineThatIsCutOneWayOnlyIsLostAtBothEnds() {
+    void linkWithAOneWayPartitionIsLostAtBothEnds() {
         try (QuicCluster cluster = cluster(2)) {
             cluster.awaitConnected();
 
@@ -164,7 +164,7 @@ class QuicClusterTests {
     }
 
     @Test
-    void stoppedNodeIsSeenToLeaveInOrder() {
+    void stoppedNodeIsSeenToLeaveGracefully() {
         try (QuicCluster cluster = cluster(2)) {
             cluster.awaitConnected();
 

@@ -63,12 +63,12 @@ class RandomScenarioTests {
     }
 
     @Test
-    void whateverHappensTheOverlayEndsWholeAndSymmetric() {
+    void whateverHappensTheOverlayEndsConnectedAndSymmetric() {
         play(seeds(SEEDS, REGRESSIONS), Scenario::new);
     }
 
     @Test
-    void pausesLossAndDisorderNeitherBreakItForGood() {
+    void overlayRecoversFromPausesLossAndReordering() {
         play(seeds(SEEDS), FaultScenario::new);
     }
 
@@ -80,7 +80,7 @@ class RandomScenarioTests {
 
     /** Each message is handled once at most and in its order, each call ends once, and everybody answers everybody in the end. */
     @Test
-    void messagesKeepTheirPromises() {
+    void messagesKeepTheirGuarantees() {
         play(seeds(WHOLE_SEEDS), MessagingScenario::new);
     }
 
@@ -92,7 +92,7 @@ class RandomScenarioTests {
 
     /** All nodes read the same, and nothing of those that are gone. */
     @Test
-    void mapsOfTheApplicationEndTheSame() {
+    void mapsOfTheApplicationConverge() {
         play(seeds(MAP_SEEDS), MapScenario::new);
     }
 

@@ -101,7 +101,7 @@ class RelayedLinkTests {
     }
 
     @Test
-    void requestGoesOverOthersWhileThePathIsCutAndDirectlyOnceItIsNot() {
+    void requestGoesOverRelaysWhileThePathIsCutAndDirectlyOnceItIsNot() {
         try (QuicCluster cluster = cluster(4, QUICK)) {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
@@ -154,7 +154,7 @@ class RelayedLinkTests {
     }
 
     @Test
-    void anotherWayIsFoundWhenTheRelayDies() {
+    void anotherRouteIsFoundWhenTheRelayDies() {
         try (QuicCluster cluster = cluster(4, QUICK)) {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
@@ -174,7 +174,7 @@ class RelayedLinkTests {
     }
 
     @Test
-    void messagesOverOthersComeOnceAndInOrder() {
+    void messagesOverRelaysComeOnceAndInOrder() {
         try (QuicCluster cluster = cluster(3, QUICK)) {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
@@ -204,7 +204,7 @@ class RelayedLinkTests {
     }
 
     @Test
-    void soManyCastsForOneNodeGoOverOthersAndNoMore() throws InterruptedException {
+    void relayedCastsToOneNodeAreBounded() throws InterruptedException {
         RelayConfig four = new RelayConfig(256, Duration.ofMinutes(1), 4);
         try (QuicCluster cluster = cluster(3, four)) {
             TestNode one = cluster.node(1);

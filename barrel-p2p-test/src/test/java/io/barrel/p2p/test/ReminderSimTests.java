@@ -108,7 +108,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void cancelledOneDoesNotComeThoughItsNextTimeIsWrittenAtTheSameMoment() {
+    void cancelledReminderDoesNotFireThoughItsNextTimeIsWrittenAtTheSameMoment() {
         handleAll();
         for (int i = 0; i < 50; i++) {
             watch.schedule(i % NODES, "r" + i, Reminder.every(Duration.ofSeconds(10)));
@@ -261,7 +261,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void nodeThatWasAwayDoesNotBringBackWhatIsOver() {
+    void nodeThatWasAwayDoesNotResurrectFinishedReminders() {
         handleAll();
         schedule(50, Duration.ofMinutes(10));
         watch.schedule(0, "cancelled", Reminder.in(Duration.ofDays(2)));
@@ -285,7 +285,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void clockThatIsSetLosesNoneAndCausesNoBurst() {
+    void clockStepLosesNoneAndCausesNoBurst() {
         handleAll();
         schedule(60, Duration.ofMinutes(60));
         for (Duration ahead : List.of(Duration.ofSeconds(50), Duration.ZERO, Duration.ofHours(-5), Duration.ZERO)) {
@@ -301,7 +301,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void whatANodeScheduledWhileItsClockWasFarAheadComesWhenItIsRight() {
+    void reminderScheduledWhileTheClockWasFarAheadFiresAfterItsCorrection() {
         handleAll();
         cluster.protocols().clock(3, Duration.ofHours(5));
         cluster.settle(Duration.ofMinutes(2));
@@ -316,7 +316,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void oneWhoseRecurrenceOnlySomeNodesCanReadComesThere() {
+    void reminderFiresOnANodeThatCanParseItsRecurrence() {
         record Tides() implements Recurrence {
 
             @Override
@@ -340,7 +340,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void halvesGetEachOnceAndNoneAgainWhenTheyMeet() {
+    void halvesGetEachOnceAndNoneAgainAfterHealing() {
         handleAll();
         schedule(100, Duration.ofMinutes(2));
         cluster.settle(Duration.ofSeconds(10)).partition(range(0, 2)).settle(Duration.ofMinutes(3));

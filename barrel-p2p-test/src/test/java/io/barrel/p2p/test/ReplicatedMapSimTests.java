@@ -35,7 +35,7 @@ class ReplicatedMapSimTests {
     }
 
     @Test
-    void halvesThatBothWroteAgreeWhenTheyMeet() {
+    void halvesThatBothWroteAgreeAfterHealing() {
         map(0).put("old", "1");
         cluster.settle(Duration.ofSeconds(1)).partition(range(0, 5)).settle(Duration.ofSeconds(30));
         map(1).put("here", "1");
@@ -75,7 +75,7 @@ class ReplicatedMapSimTests {
 
     /** All others have forgotten both values when the node returns. */
     @Test
-    void lastingValueDoesNotComeBackAfterAShortOneHasExpired() {
+    void permanentValueDoesNotComeBackAfterAShortOneHasExpired() {
         map(0).put("beta", "lasting");
         cluster.settle(Duration.ofMinutes(2)).crash(node(3));
         map(0).put("beta", "short", Duration.ofMinutes(1));

@@ -128,7 +128,7 @@ class RevocationSimTests {
     }
 
     @Test
-    void theRevokedNodeGoesOn() {
+    void theRevokedNodeContinues() {
         cluster.protocols().revoke(THIEF, ADMIN, NodeId.of("n3@sim"), "so there");
         cluster.settle(Duration.ofMinutes(1));
         revoke(4, ADMIN);

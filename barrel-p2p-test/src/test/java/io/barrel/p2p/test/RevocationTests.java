@@ -268,7 +268,7 @@ class RevocationTests {
     }
 
     @Test
-    void servicesOfARevokedNodeAreOfferedNoMoreUntilItIsLetInAgain() throws Exception {
+    void servicesOfARevokedNodeAreOfferedNoMoreUntilItIsReadmitted() throws Exception {
         try (InMemoryCluster cluster = cluster(List.of(administrator()))) {
             cluster.node(THIEF)
                     .p2p()
@@ -299,7 +299,7 @@ class RevocationTests {
     }
 
     @Test
-    void whatIsRevokedBeforeAnybodyKnowsItIsBarredWhenItComes() throws Exception {
+    void nodeThatIsRevokedInAdvanceIsRefusedWhenItJoins() throws Exception {
         try (InMemoryCluster cluster = cluster(List.of(administrator()))) {
             cluster.awaitConnected();
             NodeId unborn = NodeId.of("node-6@test");

@@ -194,7 +194,7 @@ class RosterSimTests {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void nodeThatWasCutOffKillsNobodyWhenItReturns(long seed) {
+    void partitionedNodeKillsNobodyWhenItReturns(long seed) {
         SimCluster cluster = joined(seed);
 
         cluster.partition(node(5)).settle(Duration.ofMinutes(3));

@@ -125,7 +125,7 @@ class RotationUnderLoadTests {
     }
 
     @Test
-    void whereSuccessionIsRejectedAnOperatorLetsTheNewKeyIn() {
+    void whereSuccessionIsRejectedAnOperatorAdmitsTheNewKey() {
         try (QuicCluster cluster = cluster(KeySuccession.REJECT)) {
             TestNode rotated = cluster.node(0);
             TestNode strict = cluster.node(NODES - 1);

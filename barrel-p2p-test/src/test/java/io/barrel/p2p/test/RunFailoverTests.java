@@ -108,7 +108,7 @@ class RunFailoverTests {
     }
 
     @Test
-    void tickThatKeepsFailingHoldsUpAFrequentJobForTenTicksAtMost() {
+    void tickThatKeepsFailingDelaysAFrequentJobForTenTicksAtMost() {
         nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), nodes.recorded(0, occurrence -> {
             if (occurrence.id().equals(nodes.runs.get(0).occurrence.id())) {
                 throw new IllegalStateException("bad input");
@@ -140,7 +140,7 @@ class RunFailoverTests {
     }
 
     @Test
-    void attemptsOfAJobGoRoundTheNodes() {
+    void attemptsOfAJobRotateAmongTheNodes() {
         for (int node = 0; node < 3; node++) {
             have(node, true, THROWS);
         }

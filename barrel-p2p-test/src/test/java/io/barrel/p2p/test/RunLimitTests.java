@@ -130,7 +130,7 @@ class RunLimitTests {
     }
 
     @Test
-    void topicsTakeTurnsAtASingleSlot() {
+    void topicsAreServedRoundRobinAtASingleSlot() {
         try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
             nodes.at(0).jobs.limitRuns(new RunLimit(Set.of(), Set.of("a", "b", "c"), 1));
             for (String topic : List.of("a", "b", "c")) {

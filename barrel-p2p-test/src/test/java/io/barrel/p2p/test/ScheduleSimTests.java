@@ -73,7 +73,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void allNodesShowTheSameLastRunsAndThoseThatWereCutOff() {
+    void allNodesShowTheSameLastRunsAndThoseThatWereAborted() {
         startAll(EACH_MINUTE, ALL);
         cluster.settle(Duration.ofMinutes(5));
         int before = watch.runs().size();
@@ -108,7 +108,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void halvesRunEachTickOnceEachAndNoneAgainWhenTheyMeet() {
+    void halvesRunEachTickOnceEachAndNoneAgainAfterHealing() {
         startAll(EACH_SECOND, ALL);
         cluster.settle(Duration.ofSeconds(10)).partition(range(0, 2)).settle(Duration.ofMinutes(2));
         assertThat(watch.duplicates().values()).hasSizeGreaterThan(60).allMatch(runs -> runs.size() == 2);
@@ -132,7 +132,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void jobGoesOnFromTheTickItHadReachedThoughAllWereKilled() {
+    void jobResumesFromTheTickItHadReachedThoughAllWereKilled() {
         long restarted = restartAll(ALL);
         assertThat(watch.missing(EACH_MINUTE)).isEmpty();
         assertThat(watch.duplicates()).isEmpty();
@@ -150,7 +150,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void clockThatIsSetCausesNoBurstAndNoLongSleep() {
+    void clockStepCausesNoBurstAndNoLongSleep() {
         startAll(EACH_MINUTE, JobOptions.DEFAULT);
         cluster.settle(Duration.ofMinutes(3));
         for (Duration ahead : List.of(
@@ -233,7 +233,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void lastStartWinsAndOthersStepInWhenNobodyElseHasTheJob() {
+    void lastStartWinsAndOthersTakeOverWhenNobodyElseHasTheJob() {
         startAll(EACH_SECOND, JobOptions.DEFAULT);
         cluster.settle(Duration.ofSeconds(10)).crash(node(4)).settle(Duration.ofSeconds(10));
         cluster.start(node(4)).settle(Duration.ofSeconds(5));

@@ -236,7 +236,7 @@ class ServiceSimTests {
     }
 
     @Test
-    void whatWasForgottenByTheRosterIsForgottenHere() {
+    void servicesExpireWithTheirRosterEntry() {
         offer(3, PRICES);
         seconds(1);
         cluster.crash(node(3)).settle(RETENTION.multipliedBy(2));

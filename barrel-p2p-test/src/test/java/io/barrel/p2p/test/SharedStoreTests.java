@@ -89,7 +89,7 @@ class SharedStoreTests {
     }
 
     @Test
-    void jobGoesOnFromTheTickThatItHadReached() {
+    void jobResumesFromTheTickThatItHadReached() {
         List<Instant> ticks = new ArrayList<>();
         Consumer<TestNode> declare = node -> node.p2p()
                 .schedules()
@@ -216,7 +216,7 @@ class SharedStoreTests {
     }
 
     @Test
-    void restoredDatabaseRemovesNothingAndBringsNothingBack() {
+    void restoredDatabaseRemovesNothingAndResurrectsNothing() {
         put(first, "kept", "removed");
         Runnable restore = database.backup();
         put(first, "later");
@@ -306,7 +306,7 @@ class SharedStoreTests {
     }
 
     @Test
-    void diskThatMissedDroppedTombstonesBringsNothingBackIfOnlyTheDatabaseIsThere() {
+    void diskThatMissedDroppedTombstonesResurrectsNothingIfOnlyTheDatabaseIsThere() {
         TestNode second = cluster.ready(true);
         put(first, "kept", "removed");
         cluster.nodes.advance(Duration.ofSeconds(1));

@@ -36,7 +36,7 @@ class SimFaultTests {
     }
 
     @Test
-    void pausedNodeHandlesNothingAndLearnsWhenItGoesOnThatItsLinksDied() {
+    void pausedNodeHandlesNothingAndLearnsWhenItResumesThatItsLinksDied() {
         SimCluster cluster = pair().pause(node(1)).settle(Duration.ofSeconds(20));
         assertThat(cluster.downs(DownReason.NODEDOWN)).isEqualTo(1);
         assertThat(cluster.hasActive(0, 1)).isFalse();
@@ -57,7 +57,7 @@ class SimFaultTests {
     }
 
     @Test
-    void slowContactTakesEverybodyInAfterAll() {
+    void slowContactEventuallyAcceptsEveryJoin() {
         SimCluster cluster = SimCluster.of(50).seed(7).checking().slow(first(), Duration.ofMillis(100));
         cluster.startedAtOnceThrough(first()).settle(Duration.ofSeconds(2));
         assertThat(cluster.components()).as("the contact is busy").hasSizeGreaterThan(1);
@@ -78,7 +78,7 @@ class SimFaultTests {
     }
 
     @Test
-    void wayOnWhichEverythingIsLostEndsTheLinkAtBothEnds() {
+    void totalLossInOneDirectionEndsTheLinkAtBothEnds() {
         SimCluster cluster = pair().loss(node(0), node(1), 1);
         assertThat(cluster.hasActive(0, 1) && cluster.hasActive(1, 0)).isTrue();
 
@@ -91,7 +91,7 @@ class SimFaultTests {
     }
 
     @Test
-    void duplicatedAndOvertakingMessagesLeaveASoundOverlay() {
+    void duplicatedAndReorderedMessagesLeaveASoundOverlay() {
         for (long seed = 0; seed < 20; seed++) {
             SimCluster cluster = SimCluster.of(30)
                     .seed(seed)

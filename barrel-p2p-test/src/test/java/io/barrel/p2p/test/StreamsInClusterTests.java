@@ -44,7 +44,7 @@ class StreamsInClusterTests {
     }
 
     @Test
-    void streamGoesOnWhenANodeIsBack() throws IOException {
+    void streamContinuesWhenANodeIsBack() throws IOException {
         try (InMemoryCluster cluster = TestCluster.inMemory(3);
                 PeerStream stream = open(cluster)) {
             assertEcho(stream);

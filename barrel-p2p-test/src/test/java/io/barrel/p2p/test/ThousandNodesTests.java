@@ -27,7 +27,7 @@ class ThousandNodesTests {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void overlayIsWholeAndSymmetricAndStaysSoWhenHalfOfItDiesAtOnce(long seed) {
+    void overlayIsConnectedAndSymmetricAndStaysSoWhenHalfOfItDiesAtOnce(long seed) {
         SimCluster cluster =
                 SimCluster.of(NODES).seed(seed).joinedThrough(first()).settle(Duration.ofSeconds(40));
         assertSound(cluster, NODES);

@@ -58,7 +58,7 @@ class TombstoneCapacityTests {
 
     @ParameterizedTest
     @EnumSource
-    void purgeDuringAPartitionHoldsAndGivesTheRoomBack(Kind kind) {
+    void purgeDuringAPartitionHoldsAndReleasesTheCapacity(Kind kind) {
         TestNode a = start(HEAP, false);
         TestNode b = start(HEAP, false);
         add(kind, a, "sessions", 100);
@@ -77,7 +77,7 @@ class TombstoneCapacityTests {
 
     @ParameterizedTest
     @EnumSource
-    void purgeBeyondAllRoomSparesOthersAndIsReportedOnce(Kind kind) {
+    void purgeBeyondTheCapacitySparesOthersAndIsReportedOnce(Kind kind) {
         TestNode a = start(HEAP, false);
         TestNode b = start(HEAP, false);
         add(kind, a, "access", 20);
@@ -165,7 +165,7 @@ class TombstoneCapacityTests {
     }
 
     @Test
-    void borrowedRoomSurvivesARestartAndYieldsToValues() {
+    void borrowedCapacitySurvivesARestartAndYieldsToValues() {
         TestNode a = start(HEAP, false);
         nodes.partition(start(HEAP, false));
         nodes.advance(MINUTE);
@@ -220,7 +220,7 @@ class TombstoneCapacityTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void expiredValuesOfReusedKeysMakeRoomAtOnceAndOlderOnesStayAway(boolean database) {
+    void expiredValuesOfReusedKeysFreeCapacityAtOnceAndOlderOnesStayAway(boolean database) {
         TestNode a = start(HEAP, database);
         TestNode b = start(HEAP, database);
         add(Kind.MAP, a, "early", 50);

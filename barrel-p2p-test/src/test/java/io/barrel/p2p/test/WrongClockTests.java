@@ -89,7 +89,7 @@ class WrongClockTests {
     }
 
     @Test
-    void identityThatWasRotatedMeanwhileIsTaken() {
+    void identityThatWasRotatedMeanwhileIsAccepted() {
         restart(c, HOUR);
         c.p2p().keyRotation().rotateIdentity();
         c.p2p().keyRotation().rotateCertificate();
@@ -121,7 +121,7 @@ class WrongClockTests {
     }
 
     @Test
-    void requestsSurviveThatAllClocksAreSetRight() {
+    void requestsSurviveThatAllClocksAreCorrected() {
         cluster.nodes().forEach(node -> cluster.clock(node, HOUR));
         for (TestNode node : List.of(a, b, c)) {
             cluster.restart(node);

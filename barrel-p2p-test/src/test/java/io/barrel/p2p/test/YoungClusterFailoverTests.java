@@ -91,7 +91,7 @@ class YoungClusterFailoverTests {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 10})
-    void deathOfTheLeaderDoesNotProlongTheWaitOfNodesThatStartedInTurn(int size) {
+    void deathOfTheLeaderDoesNotProlongTheWaitOfNodesThatStartedSequentially(int size) {
         start(1);
         while (candidacies.size() < size) {
             campaign(cluster.add());

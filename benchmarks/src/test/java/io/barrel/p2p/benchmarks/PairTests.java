@@ -19,7 +19,7 @@ class PairTests {
     Path directory;
 
     @Test
-    void bothSidesAreMeasuredInTurnAndLoseNothing() throws IOException, InterruptedException {
+    void bothSidesAreMeasuredAlternatelyAndLoseNothing() throws IOException, InterruptedException {
         Path output = directory.resolve("results").resolve("pair.md");
         List<Comparison> comparisons = Pair.run(new Settings(2, Duration.ofMillis(20), Duration.ofMillis(20), output));
         assertThat(comparisons)
@@ -44,7 +44,7 @@ class PairTests {
     }
 
     @Test
-    void tableShowsMedianLeastAndGreatestAndTheRatioOfMedians() {
+    void tableShowsMedianMinAndMaxAndTheRatioOfMedians() {
         Comparison comparison = new Comparison(
                 new Workload.Figure("Requests", "requests/s"),
                 List.of(40_000.0, 50_000.0, 10_000.0),

@@ -14,7 +14,7 @@ class BoardEventTests {
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
 
     @Test
-    void eventIsShownInItsOwnWords() {
+    void eventIsShownWithItsDescription() {
         PeerDown down = new PeerDown(NodeId.of("orders-1@host"), DownReason.NODEDOWN);
 
         assertThat(BoardEvent.of(down, 7, AT))

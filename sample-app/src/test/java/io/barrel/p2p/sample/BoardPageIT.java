@@ -145,7 +145,7 @@ class BoardPageIT extends BrowserTest {
     }
 
     @Test
-    void textThatIsNoMessageIsRefusedWithAReasonAndKept() {
+    void invalidTextIsRefusedWithAReasonAndKept() {
         BoardPage page = open(0);
         List<String> before = page.posts();
 
@@ -216,7 +216,7 @@ class BoardPageIT extends BrowserTest {
 
     @Test
     @Order(Order.DEFAULT + 1)
-    void killedMemberIsSuspectThenDeadAndTheHistoryTellsWhoseWordThatIs() throws InterruptedException {
+    void killedMemberIsSuspectThenDeadAndTheHistoryReportsTheAccuser() throws InterruptedException {
         NodeProcess victim = all.get(2);
         String name = name(victim);
         BoardPage page = open(0);
@@ -244,7 +244,7 @@ class BoardPageIT extends BrowserTest {
     }
 
     @Test
-    void memberThatStoodStillIsSuspectedAndTheHistoryTellsThatItObjected() throws Exception {
+    void pausedMemberIsSuspectedAndTheHistoryReportsItsRefutation() throws Exception {
         NodeProcess frozen = all.get(2);
         String name = name(frozen);
         BoardPage page = open(0);
@@ -310,7 +310,7 @@ class BoardPageIT extends BrowserTest {
     }
 
     @Test
-    void nodeThatStandsStillIsSaidNotToAnswerUntilItIsBack() throws Exception {
+    void pausedNodeIsShownAsUnresponsiveUntilItIsBack() throws Exception {
         NodeProcess frozen = all.get(1);
         BoardPage page = open(1);
 
@@ -362,14 +362,14 @@ class BoardPageIT extends BrowserTest {
     }
 
     @Test
-    void everybodyCanUseIt() {
+    void pageIsAccessible() {
         BoardPage page = openWithAllItShows();
         page.post(" ");
         page.assertAccessible();
     }
 
     @Test
-    void phoneShowsItWithoutScrollingAside() {
+    void phoneShowsItWithoutHorizontalScrolling() {
         openWithAllItShows().assertFitsPhone();
         browser().size(Browser.PHONE, 740, 2);
         assertThat(browser().strings("""

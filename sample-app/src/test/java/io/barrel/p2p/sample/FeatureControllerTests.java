@@ -40,7 +40,7 @@ class FeatureControllerTests {
     }
 
     @Test
-    void switchThatIsNotOnDiskHoldsAllTheSame() {
+    void switchThatIsNotOnDiskHoldsAnyway() {
         given(properties.put("features.sale", "false"))
                 .willReturn(CompletableFuture.failedFuture(
                         new StoreException(StoreException.Reason.DISK_FULL, "The disk is full", null)));
@@ -49,7 +49,7 @@ class FeatureControllerTests {
     }
 
     @Test
-    void nodeThatIsStoppedSaysSo() {
+    void nodeThatIsStoppedReportsIt() {
         given(properties.put("features.sale", "true"))
                 .willReturn(CompletableFuture.failedFuture(new IllegalStateException("this node has stopped")));
 
@@ -62,7 +62,7 @@ class FeatureControllerTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"perhaps\"", "{}", "null"})
-    void onlyTrueAndFalseAreTaken(String json) {
+    void onlyTrueAndFalseAreAccepted(String json) {
         assertThat(put(MediaType.APPLICATION_JSON, json)).hasStatus(400);
         verify(properties, never()).put(anyString(), anyString());
     }

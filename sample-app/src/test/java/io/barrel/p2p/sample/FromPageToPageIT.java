@@ -109,7 +109,7 @@ class FromPageToPageIT extends BrowserTest {
     }
 
     @Test
-    void whatIsNoReminderIsRefusedWithAReasonWhereItWasWritten() {
+    void invalidReminderIsRefusedWithAReasonWhereItWasWritten() {
         BoardPage page = open(one);
         page.remind(" ", "at a time");
         assertThat(page.aboutReminder()).isEqualTo("Write something first.");
@@ -150,7 +150,7 @@ class FromPageToPageIT extends BrowserTest {
     }
 
     @Test
-    void whatIsNoPictureIsRefusedWithAReasonAndTheTextIsKept(@TempDir Path files) throws IOException {
+    void invalidPictureIsRefusedWithAReasonAndTheTextIsKept(@TempDir Path files) throws IOException {
         BoardPage page = open(one);
         page.choose(Files.write(files.resolve("long.png"), new byte[Pictures.LONGEST + 1]));
         page.post("look");

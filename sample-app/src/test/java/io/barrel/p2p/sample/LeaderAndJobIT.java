@@ -40,7 +40,7 @@ class LeaderAndJobIT extends BrowserTest {
     }
 
     @Test
-    void badgeMovesWhenTheLeaderStopsAndTheJobGoesOnElsewhereWhenItsNodeIsKilled() throws InterruptedException {
+    void badgeMovesWhenTheLeaderStopsAndTheJobFailsOverWhenItsNodeIsKilled() throws InterruptedException {
         BoardPage page = new BoardPage(browser());
         page.open(byName.values().iterator().next());
         awaitPage(() -> assertThat(page.leaders()).hasSize(1));

@@ -29,7 +29,7 @@ class MessageControllerTests {
     private final MockMvcTester mvc = MockMvcTester.of(new MessageController(board));
 
     @Test
-    void messageOnItsWayIsAccepted() {
+    void messageInFlightIsAccepted() {
         given(template.publish(anyString(), any(Post.class))).willReturn(CompletableFuture.completedFuture(null));
 
         assertThat(post("{\"text\": \"hello\"}")).hasStatus(202);

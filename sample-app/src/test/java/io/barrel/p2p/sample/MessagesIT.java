@@ -59,7 +59,7 @@ class MessagesIT {
     }
 
     @Test
-    void whatIsNoMessageIsRefusedWithAReason() {
+    void invalidMessageIsRefusedWithAReason() {
         HttpResponse<String> tooLong = post(three.get(0), "x".repeat(501));
 
         assertThat(tooLong.statusCode()).isEqualTo(400);

@@ -85,7 +85,7 @@ class OperationsIT {
     }
 
     @Test
-    void endpointAnswersJsonToWhoeverAsksForNothingElse() {
+    void endpointAnswersJsonByDefault() {
         HttpResponse<String> answer = readOnly.get("/actuator/p2p");
 
         assertThat(answer.statusCode()).isEqualTo(200);

@@ -64,7 +64,7 @@ class PictureControllerTests {
     }
 
     @Test
-    void whatIsNoPictureOrTooLongIsRefusedWithAReason() throws IOException {
+    void invalidOrOversizedPictureIsRefusedWithAReason() throws IOException {
         assertRefused(bytes("<svg>"), "a picture is a PNG, JPEG, GIF or WebP file");
         assertRefused(Arrays.copyOf(PICTURE, Pictures.LONGEST + 1), "a picture has at most 5 MB");
 
@@ -80,7 +80,7 @@ class PictureControllerTests {
     }
 
     @Test
-    void oldestGivesWayWhenThereAreTooMany() throws IOException {
+    void oldestIsEvictedWhenThereAreTooMany() throws IOException {
         UUID oldest = pictures.add(PICTURE);
         Files.setLastModifiedTime(pictures.file(oldest), FileTime.fromMillis(1));
         for (int i = 0; i < Pictures.MOST; i++) {

@@ -19,7 +19,7 @@ class PricesIT {
     private Path directory;
 
     @Test
-    void everyNodeIsAskedInTurnUntilItIsDead() throws InterruptedException {
+    void everyNodeIsCalledRoundRobinUntilItIsDead() throws InterruptedException {
         try (Nodes nodes = new Nodes(directory, "PricesIT")) {
             List<NodeProcess> three = List.of(
                     nodes.startOnAnyPort(Nodes.STEADY),

@@ -76,7 +76,7 @@ class ReminderBoardTests {
     }
 
     @Test
-    void handlerFailsIfItCannotPostSoThatTheReminderComesAgain() {
+    void handlerFailsIfItCannotPostSoThatTheReminderFiresAgain() {
         given(template.publish(anyString(), any(Post.class)))
                 .willReturn(CompletableFuture.failedFuture(new GossipException("The node is not running")));
 
@@ -84,7 +84,7 @@ class ReminderBoardTests {
     }
 
     @Test
-    void thoseThatAreToComeAreListedTheNextOneFirst() {
+    void pendingRemindersAreListedTheNextOneFirst() {
         List<ReminderStatus> known = List.of(
                 reminder("a", "later", Optional.of(NOON.plusSeconds(1))),
                 reminder("b", "has come", Optional.empty()),
@@ -96,7 +96,7 @@ class ReminderBoardTests {
     }
 
     @Test
-    void cancelTellsWhatItWasDoing() {
+    void cancelReportsWhatItWasDoing() {
         given(reminders.cancel("board", "a")).willReturn(CompletableFuture.completedFuture(Cancelled.WAITING));
 
         assertThat(board.cancel("a")).isCompletedWithValue(Cancelled.WAITING);

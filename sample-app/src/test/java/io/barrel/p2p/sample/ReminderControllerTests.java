@@ -37,7 +37,7 @@ class ReminderControllerTests {
     }
 
     @Test
-    void reminderThatIsNotOnDiskIsAcceptedBecauseItComesAllTheSame() {
+    void reminderThatIsNotOnDiskIsAcceptedBecauseItFiresAnyway() {
         willSchedule(CompletableFuture.failedFuture(
                 new StoreException(StoreException.Reason.DISK_FULL, "The disk is full", null)));
 
@@ -45,7 +45,7 @@ class ReminderControllerTests {
     }
 
     @Test
-    void nodeThatIsStoppedSaysSo() {
+    void nodeThatIsStoppedReportsIt() {
         willSchedule(CompletableFuture.failedFuture(new IllegalStateException("this node has stopped")));
 
         assertThat(post("{\"text\": \"tea\", \"in\": \"PT10S\"}"))
@@ -66,7 +66,7 @@ class ReminderControllerTests {
                 "{\"text\": \"tea\", \"at\": \"+1000000000-01-02T03:04:05Z\"} | before 2100",
                 "{\"text\": \"tea\", \"in\": \"-PT1S\"} | from 0 to 36,500 days"
             })
-    void whatIsNoReminderIsRefusedWithAReason(String json, String reason) {
+    void invalidReminderIsRefusedWithAReason(String json, String reason) {
         assertThat(post(json))
                 .hasStatus(400)
                 .bodyJson()
@@ -87,7 +87,7 @@ class ReminderControllerTests {
     }
 
     @Test
-    void cancelTellsWhatTheReminderWasDoing() {
+    void cancelReportsWhatTheReminderWasDoing() {
         given(reminders.cancel("board", "1")).willReturn(CompletableFuture.completedFuture(Cancelled.NOT_FOUND));
 
         assertThat(mvc.delete().uri("/api/reminders/1"))

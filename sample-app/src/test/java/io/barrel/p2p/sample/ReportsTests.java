@@ -29,7 +29,7 @@ class ReportsTests {
     private final Reports reports = new Reports(node, template, feed);
 
     @Test
-    void jobTellsAllNodesHowManyAreAlive() {
+    void jobBroadcastsHowManyAreAlive() {
         given(node.roster().count(MemberStatus.ALIVE)).willReturn(3);
         given(template.publish(anyString(), any())).willReturn(CompletableFuture.completedFuture(null));
 

@@ -16,7 +16,7 @@ class RestartIT {
     private Path directory;
 
     @Test
-    void reminderComesOnceAndTheSaleGoesOnAfterAllNodesWereKilled() throws InterruptedException {
+    void reminderFiresOnceAndTheSaleContinuesAfterAllNodesWereKilled() throws InterruptedException {
         try (Nodes nodes = new Nodes(directory, "RestartIT")) {
             List<NodeProcess> killed = startThree(nodes);
             assertThat(killed.get(0).put("/api/features/sale", "true").statusCode())

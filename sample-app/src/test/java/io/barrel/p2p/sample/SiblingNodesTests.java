@@ -22,7 +22,7 @@ class SiblingNodesTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"--nodes=0", "--nodes=-1", "--nodes=many", "--nodes=21", "--nodes"})
-    void numberOfNodesThatIsNoneIsRefusedBeforeAnythingStarts(String argument) {
+    void invalidNumberOfNodesIsRefusedBeforeAnythingStarts(String argument) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SiblingNodes.run(new DefaultApplicationArguments(argument)))
                 .withMessageContaining("must be a number of nodes from 1 to 20");

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 class NeighboursCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> NeighboursCodec.decode(ByteBuffer.wrap(input)))
                 .ifPresent(neighbours -> {
                     assertThat(neighbours).hasSizeLessThanOrEqualTo(NeighboursCodec.MAX_NEIGHBOURS);

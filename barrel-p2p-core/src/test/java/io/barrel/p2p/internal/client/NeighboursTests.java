@@ -53,7 +53,7 @@ class NeighboursTests extends LocalNodesTest {
     }
 
     @Test
-    void addressIsNoneOfTheApplications() {
+    void addressIsReserved() {
         LocalNode node = new LocalNode(base, "first", UnaryOperator.identity());
         assertThatIllegalArgumentException()
                 .isThrownBy(

@@ -63,7 +63,7 @@ class CommandTests {
     }
 
     @Test
-    void whatIsWrittenForSeveralIsBroadcastTogether() {
+    void writesOfSeveralCommandsAreBroadcastTogether() {
         List<StateCommand> several = List.of(
                 new ServiceCommand.Offer("prices", Map.of()),
                 new MapCommand(TestNodes.MAP, KEY, KEY),

@@ -159,7 +159,7 @@ class LeaveProtocolTests {
     }
 
     @Test
-    void processDoesNotWaitForeverForThoseWhoAreGone() {
+    void processDoesNotWaitForeverForDepartedPeers() {
         start(1, "a", "gone");
         leave();
         pass(LeaveProtocol.MIN_TIMEOUT_MILLIS - LeaveProtocol.WAVE_MILLIS);

@@ -69,7 +69,7 @@ class OriginValidatorTests {
     }
 
     @Test
-    void whatPeersStillKeepOfAnEarlierRunIsAnEchoAndNotDelivered() {
+    void cachedBroadcastOfAnEarlierIncarnationIsAnEchoAndNotDelivered() {
         origins.begin(BEGIN);
         receive(PEER, SELF, 1, BEGIN + KEPT.toMillis());
 
@@ -94,7 +94,7 @@ class OriginValidatorTests {
     }
 
     @Test
-    void whatPeersCannotHaveKeptIsForged() {
+    void broadcastThatPeersCannotHaveCachedIsForged() {
         origins.begin(BEGIN);
         origins.begin(BEGIN + KEPT.toMillis());
         receive(PEER, SELF, 1, BEGIN + KEPT.toMillis() + 1);
@@ -112,7 +112,7 @@ class OriginValidatorTests {
     }
 
     @Test
-    void copyOfABroadcastOfThisRunIsNeitherEchoNorForged() {
+    void copyOfABroadcastOfThisIncarnationIsNeitherEchoNorForged() {
         origins.begin(BEGIN);
         gossip.handle(new GossipInput.Publish("news", ByteBuffer.allocate(1)), BEGIN);
         gossip.handle(new GossipInput.NeighborUp(PEER), BEGIN);

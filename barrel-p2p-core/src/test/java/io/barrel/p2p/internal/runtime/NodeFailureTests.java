@@ -53,7 +53,7 @@ class NodeFailureTests extends LocalNodesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"loop", "jobs", "events", "disk", "discovery"})
-    void linkageErrorStopsTheNodeForGood(String thread) {
+    void linkageErrorStopsTheNodePermanently(String thread) {
         start(UnaryOperator.identity());
 
         runtime.on(thread, this::lackClass);

@@ -30,7 +30,7 @@ class CustomEventTests {
     /** The test's part is in the place of one that every node has. */
     @Test
     @SuppressWarnings("try") // the part is made while the node starts
-    void eventOfANewTypeGoesFromAReplicatedPartToListeners(@TempDir Path directory) {
+    void eventOfANewTypeGoesFromAReplicatedStateToListeners(@TempDir Path directory) {
         try (MockedConstruction<RevocationReplica> parts = mockConstruction(
                         RevocationReplica.class,
                         (part, made) -> make(part, (Effects<?, ?, ?>)

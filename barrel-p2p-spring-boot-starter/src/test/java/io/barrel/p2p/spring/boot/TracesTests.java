@@ -123,7 +123,7 @@ class TracesTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
-    void traceGoesAlongAndComesBack(String name, Function<TracesTests, CompletionStage<?>> call) {
+    void traceIsPropagatedInBothDirections(String name, Function<TracesTests, CompletionStage<?>> call) {
         CompletableFuture<String> followed = new CompletableFuture<>();
         String trace = traced(current -> {
             call.apply(this).thenRun(() -> followed.complete(String.valueOf(Traces.current())));
@@ -138,7 +138,7 @@ class TracesTests {
     }
 
     @Test
-    void whatFollowsARequestToAllIsInTheTraceToo() {
+    void dependentStageOfARequestToAllIsInTheTraceToo() {
         CompletableFuture<String> followed = new CompletableFuture<>();
         String trace = traced(current -> {
             template()

@@ -43,7 +43,7 @@ class HyParViewEvidenceTests {
     private final Cost cost = new Cost();
 
     @Test
-    void overlayOutlivesTheDeathOfMostOfItsNodes() throws IOException {
+    void overlaySurvivesTheDeathOfMostOfItsNodes() throws IOException {
         // Each run has a seed and a thread of its own: that they share the machine changes nothing but the time they
         // take.
         List<Run> runs = IntStream.of(FAILURES)

@@ -27,7 +27,7 @@ class IslandEvidenceTests {
             "nodes", "heal_period", "seed", "components_when_healed", "seconds_until_one", "one_way_edges_after");
 
     @Test
-    void halvesBecomeOneAgain() throws IOException {
+    void halvesMergeAgain() throws IOException {
         List<Integer> seconds = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
             seconds.add(run(HyParViewConfig.DEFAULT, seed));

@@ -85,7 +85,7 @@ class PlumtreeEvidenceTests {
     }
 
     @Test
-    void treeOutlivesTheDeathOfMostOfItsNodes() throws IOException {
+    void treeSurvivesTheDeathOfMostOfItsNodes() throws IOException {
         List<Failure> failures = IntStream.of(FAILURES)
                 .parallel()
                 .mapToObj(PlumtreeEvidenceTests::fail)

@@ -21,7 +21,7 @@ class PlumtreeShapeTests {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void settledTreeIsThriftyAndOutlivesTheDeathOfHalf(long seed) {
+    void settledTreeHasLittleRedundancyAndSurvivesTheDeathOfHalf(long seed) {
         SimCluster cluster = SimCluster.of(NODES)
                 .seed(seed)
                 .latency(Latency.uniform(1, 3))

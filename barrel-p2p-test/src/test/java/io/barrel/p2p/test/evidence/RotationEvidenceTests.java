@@ -30,7 +30,7 @@ class RotationEvidenceTests {
     private final Plot plot = new Plot("Average path after " + NODES + " joins, one every 10 ms", "minutes", "hops");
 
     @Test
-    void rotatingEdgesUndoWhatAHurryOfJoinsDid() throws IOException {
+    void rotatingEdgesMixTheOverlayAfterABurstOfJoins() throws IOException {
         double withoutRotation = run("never", Duration.ofDays(1));
         double rotating = run("5 min", HyParViewConfig.DEFAULT.rotatePeriod());
         table.write(directory.resolve("rotation.csv"));

@@ -47,14 +47,14 @@ class NodeLogTests {
     }
 
     @Test
-    void wordsOfTheJvmItselfAreFound() throws IOException {
+    void messagesOfTheJvmAreFound() throws IOException {
         Files.writeString(file, "OpenJDK 64-Bit Server VM warning: something\n");
 
         assertThat(log.unexplained(TIMEOUT)).hasSize(1);
     }
 
     @Test
-    void whatIsBeforeTheMarkIsPassedOver() throws IOException {
+    void whatIsBeforeTheMarkIsSkipped() throws IOException {
         Files.writeString(file, "10:00:01.000 WARN  [main] a surprise\n");
 
         log.mark();

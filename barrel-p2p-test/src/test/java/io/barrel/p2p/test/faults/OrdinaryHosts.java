@@ -61,7 +61,7 @@ class OrdinaryHosts {
 
     @ParameterizedTest
     @EnumSource
-    void nodesComeTogether(HostSetup situation) throws IOException {
+    void nodesFormACluster(HostSetup situation) throws IOException {
         List<Host> hosts = IntStream.rangeClosed(1, NODES).mapToObj(site::host).toList();
         situation.lay(site, hosts);
         Path logs = Files.createDirectories(

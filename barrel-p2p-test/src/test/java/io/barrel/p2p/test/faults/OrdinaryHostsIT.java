@@ -12,7 +12,7 @@ class OrdinaryHostsIT extends OrdinaryHosts {
     @Override
     @ParameterizedTest
     @EnumSource(names = {"DOCKER", "IPV6_ONLY", "DEAD_ADDRESS", "TUNNEL"})
-    void nodesComeTogether(HostSetup situation) throws IOException {
-        super.nodesComeTogether(situation);
+    void nodesFormACluster(HostSetup situation) throws IOException {
+        super.nodesFormACluster(situation);
     }
 }

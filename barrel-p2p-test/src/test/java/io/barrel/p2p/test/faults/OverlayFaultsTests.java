@@ -20,7 +20,7 @@ class OverlayFaultsTests {
     }
 
     @Test
-    void edgeThatOneEndBelievesInIsAFault() {
+    void edgeThatOnlyOneEndHasIsAFault() {
         assertThat(overlay(2, "n2,n3 -", "n1 -", "- n1").faults())
                 .contains("only n1@faults believes in its edge to n3@faults");
     }

@@ -76,7 +76,7 @@ class RealFaultsIT {
     }
 
     @Test
-    void neighboursWithoutTheirLinkPartAndMeetAgain() {
+    void neighboursWithoutTheirLinkDisconnectAndReconnect() {
         cluster.network().cut(2, 3);
         report("one link cut", "both ends gave up the edge, overlay sound", awaitPartitioned(2, 3));
 

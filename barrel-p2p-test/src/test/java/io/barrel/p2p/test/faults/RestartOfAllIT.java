@@ -37,7 +37,7 @@ class RestartOfAllIT {
     private final List<NodeProcess> processes = new ArrayList<>();
 
     @Test
-    void jobGoesOnFromTheSecondItHadReached(@TempDir Path directory) throws IOException {
+    void jobResumesFromTheSecondItHadReached(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
         try (ProcessCluster cluster = new ProcessCluster(
                 ALL.size(), directory, Convergence.DIRECTORY.resolve("restarts"), TimingProfile.TEST)) {

@@ -214,7 +214,7 @@ class ServicesIT {
     }
 
     @Test
-    void callsGoOverOtherNodesWhileNoPathIsOpenBetweenTwo() {
+    void callsGoOverRelaysWhileNoPathIsOpenBetweenTwo() {
         NodeProcess one = cluster.node(5);
         NodeProcess other = cluster.node(9);
         one.services().register("beyond5", 1);

@@ -118,7 +118,7 @@ class UdpFaultProxyTests {
     }
 
     @Test
-    void heldDatagramWithoutASuccessorArrivesAllTheSame() {
+    void heldDatagramWithoutASuccessorArrivesAnyway() {
         proxy.faults(Direction.TO_TARGET, UdpFaults.NONE.withReorder(1));
         client.send(proxy.address(), 7);
 

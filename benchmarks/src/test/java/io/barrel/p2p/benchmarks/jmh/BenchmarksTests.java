@@ -50,7 +50,7 @@ class BenchmarksTests {
     }
 
     @Test
-    void codecsGiveBackWhatTheyTook() {
+    void codecsRoundTrip() {
         GossipCodecBenchmark gossip = new GossipCodecBenchmark();
         assertThat(gossip.decodeBroadcast().orElseThrow().edge()).isEqualTo(0x1122_3344_5566_7788L);
         assertThat(gossip.decodeAnnouncements()).isPresent();

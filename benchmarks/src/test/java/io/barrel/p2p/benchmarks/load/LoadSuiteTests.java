@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LoadSuiteTests {
 
     @Test
-    void rowTellsHowTheLoadEnded() throws IOException, InterruptedException {
+    void rowReportsHowTheLoadEnded() throws IOException, InterruptedException {
         assertThat(LoadSuite.row(Loads.MANY_ADDRESSES, 2))
                 .startsWith("| Requests of 1 MiB at once, one address each | 2 | 2 answered |");
     }

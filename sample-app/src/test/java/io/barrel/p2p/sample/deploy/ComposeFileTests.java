@@ -102,7 +102,7 @@ class ComposeFileTests {
     }
 
     @Test
-    void noServiceHasRights() {
+    void noServiceHasPrivileges() {
         assertThat(compose.services()).allSatisfy(name -> {
             JsonNode service = compose.service(name);
             assertThat(service.path("read_only").asBoolean()).isTrue();
@@ -162,7 +162,7 @@ class ComposeFileTests {
     }
 
     @Test
-    void nodesAreGivenTheTimeTheyTakeToEnd() {
+    void nodesHaveALongEnoughGracePeriod() {
         assertThat(compose.nodes())
                 .allSatisfy(node -> assertThat(DurationStyle.detectAndParse(compose.service(node)
                                         .path("stop_grace_period")

@@ -88,7 +88,7 @@ class ComposeIT {
     }
 
     @Test
-    void everyNodeIsReadyAndHasNothingToComplainOf() throws IOException {
+    void everyNodeIsReadyAndReportsNoProblem() throws IOException {
         for (String name : cluster.compose().nodes()) {
             Container node = cluster.node(name);
             JsonNode readiness = node.json("/actuator/health/readiness");
@@ -101,7 +101,7 @@ class ComposeIT {
     }
 
     @Test
-    void healthcheckTellsAReadyNodeFromOneThatIsNot() throws IOException {
+    void healthcheckDistinguishesAReadyNodeFromOneThatIsNot() throws IOException {
         for (String name : cluster.compose().nodes()) {
             int port = cluster.node(name).port();
             assertThat(healthcheck(name, port, "readiness")).isZero();
@@ -111,7 +111,7 @@ class ComposeIT {
     }
 
     @Test
-    void stoppedNodeEndedInOrderAndCameBackAsTheSame() {
+    void stoppedNodeEndedGracefullyAndKeptItsIdentity() {
         assertThat(exitCode).isEqualTo(SIGTERM);
         assertThat(fingerprint()).isEqualTo(fingerprint);
         assertThat(scrape.of("barrel_p2p_hyparview_peer_down_total"))
@@ -183,7 +183,7 @@ class ComposeIT {
     }
 
     @Test
-    void promtoolHasNothingToSayOfOurMetrics() throws IOException {
+    void promtoolAcceptsOurMetrics() throws IOException {
         Command.assumeInstalled("promtool");
         String text = cluster.node(STOPPED).text("/actuator/prometheus");
 

@@ -53,7 +53,7 @@ class DeployToolsIT {
     }
 
     @Test
-    void promtoolTakesTheConfigurationOfCompose() throws IOException {
+    void promtoolAcceptsTheConfigurationOfCompose() throws IOException {
         Command.assumeInstalled("promtool");
         Path etc = Path.of("/etc/prometheus");
         for (ComposeFile.Mount mount : compose.mounts("prometheus")) {

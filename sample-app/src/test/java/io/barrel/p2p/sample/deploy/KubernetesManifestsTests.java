@@ -246,7 +246,7 @@ class KubernetesManifestsTests {
     }
 
     @Test
-    void podsHaveNoRights() {
+    void podsHaveNoPrivileges() {
         PodSpec pod = manifests.pod();
         String user = pod.getSecurityContext().getRunAsUser() + ":"
                 + pod.getSecurityContext().getRunAsGroup();
@@ -270,7 +270,7 @@ class KubernetesManifestsTests {
     }
 
     @Test
-    void podsAreGivenTheTimeTheyTakeToEnd() {
+    void podsHaveALongEnoughGracePeriod() {
         long beforeTheSignal =
                 manifests.container().getLifecycle().getPreStop().getSleep().getSeconds();
 

@@ -82,7 +82,7 @@ class MonitoringTests {
     }
 
     @Test
-    void selectorTellsSamplesApart() {
+    void selectorDistinguishesSamples() {
         Scrape scrape = Scrape.parse("""
                 # HELP a_total Says so.
                 a_total{k="v",l="{w}"} 1.0

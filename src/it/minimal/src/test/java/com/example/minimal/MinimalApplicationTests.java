@@ -58,7 +58,7 @@ class MinimalApplicationTests {
     }
 
     @Test
-    void secondApplicationThatIsToldOfTheFirstBecomesItsPeer() throws InterruptedException {
+    void secondApplicationWithTheFirstAsSeedNodeBecomesItsPeer() throws InterruptedException {
         String contact = node.node().orElseThrow().self().address().toString();
         try (ConfigurableApplicationContext second = new SpringApplicationBuilder(MinimalApplication.class)
                 .run("--barrel.p2p.data-dir=target/second", "--barrel.p2p.contact-nodes=" + contact)) {
@@ -86,7 +86,7 @@ class MinimalApplicationTests {
     }
 
     @Test
-    void secondApplicationOnTheSameDataDirectoryIsToldWhatToDo(CapturedOutput output) {
+    void secondApplicationOnTheSameDataDirectoryFailsWithAdvice(CapturedOutput output) {
         SpringApplicationBuilder second = new SpringApplicationBuilder(MinimalApplication.class);
 
         assertThatThrownBy(second::run).hasStackTraceContaining("NodeStartException");

@@ -24,7 +24,7 @@ class ShopTests {
     private QuicCluster cluster;
 
     @Test
-    void shopTellsAPeerWhatItHas() {
+    void shopReportsItsStockToAPeer() {
         TestNode shop = cluster.node(0);
         TestNode peer = cluster.add();
         cluster.awaitConnected();

@@ -116,7 +116,7 @@ class VirtualApplicationTests {
     }
 
     @Test
-    void whatHangsOnAReplyRunsOnAVirtualThread() {
+    void dependentStageOfAReplyRunsOnAVirtualThread() {
         CompletableFuture<Thread> thread = second.getBean(Messaging.class)
                 .request(nameOfFirst(), "echo", bytes("x"), PATIENCE)
                 .thenApply(reply -> Thread.currentThread())

@@ -83,7 +83,7 @@ class HybridClockTests {
     }
 
     @Test
-    void timestampAtTheSkewLimitIsTakenAndOneBeyondIsRefusedWithoutMovingTheClock() {
+    void timestampAtTheSkewLimitIsAcceptedAndOneBeyondIsRefusedWithoutMovingTheClock() {
         long limit = HybridClock.timestamp(START + SKEW.toMillis()) | 0xFFFF;
         long beyond = limit + 1;
         long before = clock.now();
@@ -120,7 +120,7 @@ class HybridClockTests {
     }
 
     @Test
-    void clockGoesOnFromAKeptTimestampHoweverFarAhead() {
+    void clockResumesFromAKeptTimestampHoweverFarAhead() {
         long kept = HybridClock.timestamp(START + Duration.ofDays(400).toMillis());
         clock.advanceTo(kept);
         clock.advanceTo(kept - 1);

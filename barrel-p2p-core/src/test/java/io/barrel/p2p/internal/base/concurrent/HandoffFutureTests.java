@@ -96,7 +96,7 @@ class HandoffFutureTests {
     }
 
     @Test
-    void allWhoWaitGetTheValue() {
+    void allWaitersGetTheValue() {
         CompletableFuture<Integer> first = elsewhere(future::join);
         CompletableFuture<Integer> second = elsewhere(future::get);
         CompletableFuture<Integer> third = elsewhere(() -> future.get(1, TimeUnit.MINUTES));

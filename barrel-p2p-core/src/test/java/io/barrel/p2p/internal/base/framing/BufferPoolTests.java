@@ -49,7 +49,7 @@ class BufferPoolTests {
     }
 
     @Test
-    void memoryIsUsedAgainOnlyWhenAllHoldersHaveReleasedIt() {
+    void memoryIsReusedOnlyWhenAllHoldersHaveReleasedIt() {
         PooledBuffer first = take(1);
         assertThat(first.retain()).isTrue();
         first.release();

@@ -13,7 +13,7 @@ import java.util.Optional;
 class NamesFuzzTests {
 
     @FuzzTest
-    void nameOrAddressThatIsReadIsWrittenTheSame(byte[] input) {
+    void nameOrAddressRoundTrips(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
         DecoderContract.decoded(() -> NodeId.of(text)).ifPresent(node -> {
             assertThat(NodeId.of(node.name() + "@" + node.host())).isEqualTo(node);

@@ -8,7 +8,7 @@ import java.util.Optional;
 class SessionCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.survives(
                 input,
                 bytes -> Optional.of(SessionCodec.decode(array(bytes))),

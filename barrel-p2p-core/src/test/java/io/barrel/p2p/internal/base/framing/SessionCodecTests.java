@@ -31,7 +31,7 @@ class SessionCodecTests {
             Map.of("zone", "ü"));
 
     @Test
-    void sessionSurvivesItsEncoding() {
+    void sessionRoundTrips() {
         assertThat(SessionCodec.decode(SessionCodec.encode(SESSION))).isEqualTo(SESSION);
     }
 
@@ -72,7 +72,7 @@ class SessionCodecTests {
     }
 
     @Test
-    void largestSessionSurvivesItsEncoding() {
+    void largestSessionRoundTrips() {
         Map<String, String> metadata = Map.of("k", "v".repeat(Limits.MAX_METADATA - 1));
         List<String> capabilities = Collections.nCopies(Limits.MAX_CAPABILITIES, "c".repeat(50));
         Session large = with(capabilities, "n".repeat(Limits.MAX_CLUSTER_NAME), metadata);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemoryBudgetTests {
 
     @Property
-    void neverTakesMoreThanThereIsAndEverythingComesBack(Inputs inputs) {
+    void neverOverallocatesAndReleasesEverything(Inputs inputs) {
         List<Long> parts = inputs.list(0, 50, () -> inputs.longBetween(0, 400));
         int rest = inputs.intBetween(0, 900);
         MemoryBudget budget = new MemoryBudget(1_000, "all is taken");
@@ -31,7 +31,7 @@ class MemoryBudgetTests {
     /** However greedy those before it are, and however many. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5})
-    void leavesSomethingToTheNextOne(int greedy) {
+    void leavesHeadroomForTheNextCaller(int greedy) {
         MemoryBudget budget = new MemoryBudget(1 << 20, "all is taken");
         for (int i = 0; i < greedy; i++) {
             long held = 0;
@@ -45,7 +45,7 @@ class MemoryBudgetTests {
     }
 
     @Test
-    void whatCannotBeRefusedCountsToo() {
+    void forcedReservationsCountToo() {
         MemoryBudget budget = new MemoryBudget(10, "all is taken");
         budget.forceReserve(12);
         assertThat(budget.tryReserve(1)).isFalse();

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 class JsonLineParserFuzzTests {
 
     @FuzzTest
-    void lineThatIsReadIsWrittenTheSame(byte[] input) {
+    void lineRoundTrips(byte[] input) {
         String written;
         try {
             written = JsonLine.parse(new String(input, StandardCharsets.UTF_8)).toString();

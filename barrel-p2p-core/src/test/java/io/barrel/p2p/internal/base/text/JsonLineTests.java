@@ -68,7 +68,7 @@ class JsonLineTests {
             {"a":"C:\\data"}    | a backslash is written twice
             {"a":"\\ud83d"}     | not valid Unicode
             """)
-    void whatIsNoFlatObjectIsRefusedWithItsPlace(String json, String reason) {
+    void anythingButAFlatObjectIsRefusedWithItsPosition(String json, String reason) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JsonLine.parse(json))
                 .withMessageContaining(reason);

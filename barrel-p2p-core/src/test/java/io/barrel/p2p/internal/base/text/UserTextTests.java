@@ -33,7 +33,7 @@ class UserTextTests {
     }
 
     @Test
-    void nothingIsNoText() {
+    void emptyInputIsEmptyText() {
         assertThat(UserText.decode(new byte[0])).isEmpty();
     }
 

@@ -36,7 +36,7 @@ class SubscribersRestartTests {
     }
 
     @Test
-    void whatAnExecutorDroppedRunsOnTheNext() {
+    void taskThatAnExecutorDroppedRunsOnTheNext() {
         subscribe();
         deliver(1, "a");
         Runnable dropped = tasks.waiting.remove();
@@ -92,7 +92,7 @@ class SubscribersRestartTests {
     }
 
     @Test
-    void whatNobodyGotIsDeliveredWhenItComesAgain() {
+    void undeliveredBroadcastIsDeliveredWhenItArrivesAgain() {
         subscribers.runOn(tasks);
         deliver(1, "a");
         subscribe();
@@ -102,7 +102,7 @@ class SubscribersRestartTests {
     }
 
     @Test
-    void onlyTheNewestAreKnownAgain() {
+    void onlyTheNewestAreDeduplicated() {
         subscribe();
         for (int i = 0; i <= Subscribers.MAX_DELIVERED_IDS; i++) {
             deliver(i, "b" + i);

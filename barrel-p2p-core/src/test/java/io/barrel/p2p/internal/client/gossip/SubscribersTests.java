@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class SubscribersTests extends SubscribersFixture {
 
     @Test
-    void blockedListenersGiveWayToTheBurstOfAnother() {
+    void blockedListenersYieldToTheBurstOfAnother() {
         Subscribers subscribers = recorded(GossipConfig.DEFAULT);
         for (String topic : List.of("a", "b", "c")) {
             subscribers.subscribe(topic, NO_OP_LISTENER);
@@ -37,7 +37,7 @@ class SubscribersTests extends SubscribersFixture {
     }
 
     @Test
-    void slowListenersLeaveMemoryToOthersAndGiveItBack() {
+    void slowListenersLeaveMemoryToOthersAndReleaseIt() {
         Subscribers subscribers = recorded(GossipConfig.DEFAULT);
         Subscription other = subscribers.subscribe("t", NO_OP_LISTENER);
         String payload = "x".repeat(10_000);
@@ -185,7 +185,7 @@ class SubscribersTests extends SubscribersFixture {
     }
 
     @Test
-    void closeStopsAtOnceAndOthersGoOn() {
+    void closeStopsAtOnceAndOthersContinue() {
         Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
         RecordingListener closing = new RecordingListener();
         Subscription subscription = subscribers.subscribe("t", closing);

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 class LockCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         byte[] bytes = data.consumeRemainingAsBytes();
         DecoderContract.decoded(() -> LockCodec.record(ByteString.copyFrom(bytes)))
                 .ifPresent(record ->

@@ -51,7 +51,7 @@ class RemindersClientTests {
 
     /** Nobody repeats them: the reminder would count as running until the node stops. */
     @Test
-    void handlerAndTheEndOfItsWorkAreTakenHoweverMuchTheNodeHasToDo() {
+    void handlerAndItsResultsAreAcceptedUnderOverload() {
         StubClaimPort node = new StubClaimPort(CommandResult.DONE);
         RemindersClient reminders = of(node);
         reminders.handle("t", occurrence -> {});

@@ -75,7 +75,7 @@ class DeferredServiceCallsTests {
     }
 
     @Test
-    void callIsMadeWhenItsTimeIsUpAndFailsWithWhatItThrows() {
+    void callIsMadeAtItsTimeoutAndFailsWithWhatItThrows() {
         assertThat(early(service -> true).call("shop", nothing(), Duration.ofMillis(50), (payload, left) -> {
                     throw new IllegalArgumentException("too late");
                 }))

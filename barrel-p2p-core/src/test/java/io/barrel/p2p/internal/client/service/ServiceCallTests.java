@@ -137,7 +137,7 @@ class ServiceCallTests {
     }
 
     @Test
-    void repeatableCallGoesToAnotherAlsoIfItMayHaveBeenHandled() {
+    void idempotentCallGoesToAnotherAlsoIfItMayHaveBeenHandled() {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
         messaging.fail(0, MessagingFailure.UNREACHABLE);
         messaging.replies.get(1).complete(ByteBuffer.allocate(3));
@@ -146,7 +146,7 @@ class ServiceCallTests {
 
     @ParameterizedTest
     @EnumSource(names = {"REMOTE_ERROR", "TOO_LARGE", "STOPPED"})
-    void whatAnotherWouldAnswerLikewiseIsNotRepeated(MessagingFailure failure) {
+    void deterministicFailureIsNotRetried(MessagingFailure failure) {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
         messaging.fail(0, failure);
         assertThat(call).isCompletedExceptionally();
@@ -154,7 +154,7 @@ class ServiceCallTests {
     }
 
     @Test
-    void repeatableCallDoesNotWaitForASuspect() {
+    void idempotentCallDoesNotWaitForASuspect() {
         CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), true);
         call.onSuspected(NodeId.of("b@h"));
         assertThat(messaging.nodes).containsExactly("a");
@@ -180,7 +180,7 @@ class ServiceCallTests {
     }
 
     @Test
-    void triesAreBounded() {
+    void attemptsAreBounded() {
         CompletableFuture<ByteBuffer> call =
                 call(Duration.ofSeconds(5), ServiceCall.MAX_TRIES + 5, InstanceChoice.roundRobin(), true);
         for (int i = 0; i < ServiceCall.MAX_TRIES; i++) {

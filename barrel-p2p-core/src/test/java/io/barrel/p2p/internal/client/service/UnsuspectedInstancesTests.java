@@ -29,7 +29,7 @@ class UnsuspectedInstancesTests {
     }
 
     @Test
-    void allAreThereIfEachIsSuspected() {
+    void allAreListedIfEachIsSuspected() {
         List<ServiceInstance> both = INSTANCES.subList(0, 2);
 
         assertThat(unsuspected(both, "a@h", "b@h")).isEqualTo(both);

@@ -38,7 +38,7 @@ class BlockingStreamTests {
     }
 
     @Test
-    void readerGivesBackEachBufferOnceItIsRead() throws IOException {
+    void readerReleasesEachBufferOnceItIsRead() throws IOException {
         InputStream in = new PeerInputStream(channel);
         ByteBuffer first = ByteBuffer.wrap(new byte[] {1, 2});
         ByteBuffer second = ByteBuffer.wrap(new byte[] {3, 4});

@@ -34,7 +34,7 @@ class HostInterfaceTests {
                 "lxdbr0",
                 "vmnet8"
             })
-    void whatEnginesOfContainersMakeLeadsNowhereElse(String name) {
+    void containerBridgesAreHostLocal(String name) {
         assertThat(HostInterface.kind(name, name, false, true)).isEqualTo(Kind.INNER);
     }
 
@@ -45,7 +45,7 @@ class HostInterfaceTests {
     }
 
     @Test
-    void lineToASinglePeerIsATunnelWhateverItsName() {
+    void pointToPointInterfaceIsATunnelWhateverItsName() {
         assertThat(HostInterface.kind("office", "office", true, false)).isEqualTo(Kind.TUNNEL);
     }
 

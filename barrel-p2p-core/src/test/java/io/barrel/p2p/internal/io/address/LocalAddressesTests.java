@@ -62,7 +62,7 @@ class LocalAddressesTests {
     }
 
     @Test
-    void defaultRouteOfAVpnLeadsNobodyHere() {
+    void defaultRouteOfAVpnIsNotAdvertised() {
         card("eth0", Kind.CARD, "192.168.1.7");
         card("tun0", Kind.TUNNEL, "10.8.0.6");
         route("tun0", 50);
@@ -144,7 +144,7 @@ class LocalAddressesTests {
     }
 
     @Test
-    void lastingIpv6AddressIsPreferredAndAPassingOneIsBetterThanNone() {
+    void stableIpv6AddressIsPreferredAndATemporaryOneIsBetterThanNone() {
         String temporary = "20010db8000000000000000000000002 02 40 00 01     eth0";
         String deprecated = "20010db8000000000000000000000001 02 40 00 21     eth0";
         String stable = "20010db8000000000000000000000003 02 40 00 00     eth0";

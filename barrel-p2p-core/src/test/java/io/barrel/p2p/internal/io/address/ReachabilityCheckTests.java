@@ -73,7 +73,7 @@ class ReachabilityCheckTests {
     }
 
     @Test
-    void oneWhoArrivesAtTheAddressSettlesItForGood() {
+    void oneInboundConnectionProvesTheAddress() {
         dialled("a", NAT);
         dialledBy("b", INSIDE);
         assertThat(steps()).isEmpty();
@@ -93,7 +93,7 @@ class ReachabilityCheckTests {
     }
 
     @Test
-    void whoArrivesThroughAPublishedPortProvesNothingOfTheAddressInside() {
+    void connectionThroughAPublishedPortProvesNothingOfTheAddressInside() {
         PeerAddress published = new PeerAddress("203.0.113.5", 9200);
         dialledBy("a", published);
 
@@ -127,7 +127,7 @@ class ReachabilityCheckTests {
     }
 
     @Test
-    void nameIsRightIfAnybodyArrives() {
+    void nameIsRightIfAnyPeerConnects() {
         advertised = new PeerAddress("orders.example", 9100);
         dialledBy("a", NAT);
         assertThat(steps()).isEmpty();

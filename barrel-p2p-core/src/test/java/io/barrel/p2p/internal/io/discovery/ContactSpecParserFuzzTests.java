@@ -12,7 +12,7 @@ import java.util.Optional;
 class ContactSpecParserFuzzTests {
 
     @FuzzTest
-    void contactThatIsReadIsWrittenTheSame(byte[] input) {
+    void contactRoundTrips(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
         for (int port : new int[] {0, 9_100}) {
             DecoderContract.decoded(() -> ContactSpec.parse(text, port))

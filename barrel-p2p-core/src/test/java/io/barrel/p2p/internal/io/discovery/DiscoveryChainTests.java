@@ -172,7 +172,7 @@ class DiscoveryChainTests {
     }
 
     @Test
-    void announcementThatFailedIsMadeUpForWhenItIsTimeToRenew() {
+    void announcementThatFailedIsRetriedAtTheNextRenewal() {
         first.failure = new IOException("read-only");
         chain.announce(SELF);
         first.failure = null;

@@ -114,7 +114,7 @@ class DnsDiscoveryTests {
     }
 
     @Test
-    void serverThatTalksNonsenseIsAFailureThatNamesTheService() {
+    void malformedResponseIsAFailureThatNamesTheService() {
         server.sendGarbage();
         DnsDiscovery discovery = discovery("dns:" + SERVICE);
 

@@ -113,7 +113,7 @@ class StaticDiscoveryTests {
     }
 
     @Test
-    void lineMendedAndBrokenAgainIsNamedAgain() throws IOException {
+    void lineFixedAndBrokenAgainIsNamedAgain() throws IOException {
         StaticDiscovery discovery = topology("nonsense\n");
         discovery.contacts();
         topology("a@h1\n");

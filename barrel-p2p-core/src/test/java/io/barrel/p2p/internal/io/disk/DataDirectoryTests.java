@@ -265,7 +265,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void incarnationNothingComesAfterIsRefused() {
+    void maximumIncarnationIsRefused() {
         try (DataDirectory directory = open(path)) {
             directory.nextIncarnation(A, 1_000);
             assertThatExceptionOfType(MalformedInputException.class)
@@ -380,7 +380,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void nodeGoesOnAtALowerIncarnationWhenItsClockIsRight() throws IOException {
+    void nodeContinuesAtALowerIncarnationWhenItsClockIsRight() throws IOException {
         try (DataDirectory directory = open(path)) {
             directory.nextIncarnation(A, clockAt(NOW + 7_200_000));
             directory.resetIncarnation(clockAt(NOW).now());

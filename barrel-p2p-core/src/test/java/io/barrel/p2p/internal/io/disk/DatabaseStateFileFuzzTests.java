@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 class DatabaseStateFileFuzzTests {
 
     @FuzzTest
-    void stateThatIsReadIsWrittenTheSame(byte[] input) {
+    void stateRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> DatabaseStateFile.parse(new String(input, StandardCharsets.UTF_8)))
                 .ifPresent(state -> assertThat(
                                 DatabaseStateFile.parse(new String(state.format(), StandardCharsets.US_ASCII)))

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 class NodeStateFileFuzzTests {
 
     @FuzzTest
-    void stateThatIsReadIsWrittenTheSame(byte[] input) {
+    void stateRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> NodeStateFile.parse(new String(input, StandardCharsets.UTF_8)))
                 .ifPresent(
                         state -> assertThat(NodeStateFile.parse(new String(state.format(), StandardCharsets.US_ASCII)))

@@ -106,7 +106,7 @@ class SecureFilesTests {
 
     @Test
     @Requires(HostFeature.POSIX_MODES)
-    void aSecretOpenToOthersIsRefusedWithTheCommandThatMendsIt() throws IOException {
+    void aSecretOpenToOthersIsRefusedWithTheCommandThatFixesIt() throws IOException {
         Path file = root.resolve("it's.key");
         files.write(file, new byte[32]);
         for (String open : new String[] {"rw-r-----", "rw----r--", "rw--w----"}) {

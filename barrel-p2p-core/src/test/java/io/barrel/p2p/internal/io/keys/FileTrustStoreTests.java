@@ -142,7 +142,7 @@ class FileTrustStoreTests {
     }
 
     @Test
-    void newPinsAreAddedToLongIndexAndNowAndThenItIsReplaced() throws IOException {
+    void newPinsAreAppendedToALongIndexThatIsCompactedPeriodically() throws IOException {
         FileTrustStore store = FileTrustStore.open(trusted, 10, at(0), new SecureFiles(), 2);
         List<Boolean> kept = new ArrayList<>();
         byte[] before = {};
@@ -204,7 +204,7 @@ class FileTrustStoreTests {
     }
 
     @Test
-    void aSuccessorTakesThePlaceOfTheKeyItFollowed() {
+    void aSuccessorReplacesTheKeyItFollowed() {
         FileTrustStore store = open(0);
         store.apply(new PinChange(ORDERS, key(1), null, List.of(), null));
         PinChange change = new PinChange(ORDERS, key(3), key(1), List.of(key(2).fingerprint()), NOW.minusSeconds(5));
@@ -324,7 +324,7 @@ class FileTrustStoreTests {
     }
 
     @Test
-    void aDamagedKeyStopsTheStartRatherThanMakeThePeerAStranger() throws IOException {
+    void aDamagedKeyStopsTheStartRatherThanUnpinThePeer() throws IOException {
         open(0).pin(ORDERS, key(1), Pin.Source.TOFU);
         for (int size : new int[] {0, 31, 33}) {
             Files.write(trusted.resolve("orders@host-1.pub"), new byte[size]);
@@ -338,7 +338,7 @@ class FileTrustStoreTests {
     }
 
     @Test
-    void aFileOfNobodyStopsTheStart() throws IOException {
+    void fileWithoutANodeNameStopsTheStart() throws IOException {
         open(0).pin(SHOUTING, key(1), Pin.Source.TOFU);
         Files.delete(trusted.resolve("index"));
         refuses(

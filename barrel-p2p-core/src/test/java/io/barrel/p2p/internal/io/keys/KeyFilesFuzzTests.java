@@ -16,7 +16,7 @@ class KeyFilesFuzzTests {
 
     /** As a file, and as what a well-formed file holds. */
     @FuzzTest
-    void successionIsReadAndWrittenTheSame(byte[] input) {
+    void successionRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> SuccessionFile.parse(input)).ifPresent(chain -> {
             byte[] written = SuccessionFile.encode(chain);
             assertThat(SuccessionFile.encode(SuccessionFile.parse(written))).isEqualTo(written);
@@ -40,7 +40,7 @@ class KeyFilesFuzzTests {
     }
 
     @FuzzTest
-    void journalOrKeyIsReadAndWrittenTheSame(byte[] input) {
+    void journalOrKeyRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> RotationJournal.parse(input))
                 .ifPresent(journal ->
                         assertThat(RotationJournal.parse(journal.encode())).isEqualTo(journal));

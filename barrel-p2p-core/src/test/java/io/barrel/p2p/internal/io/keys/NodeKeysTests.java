@@ -196,7 +196,7 @@ class NodeKeysTests {
     }
 
     @Test
-    void thereMustBeSomethingToGoBackTo() {
+    void rollbackNeedsABackup() {
         NodeKeys keys = open();
         assertThatIllegalStateException()
                 .isThrownBy(keys::rollbackIdentity)
@@ -207,7 +207,7 @@ class NodeKeysTests {
     }
 
     @Test
-    void aDamagedBackupIsNotGoneBackTo() throws IOException {
+    void aDamagedBackupIsNotRestored() throws IOException {
         NodeKeys keys = open();
         Path backup = keys.rotateIdentity().backupDir();
         PublicKey current = keys.identity().publicKey();

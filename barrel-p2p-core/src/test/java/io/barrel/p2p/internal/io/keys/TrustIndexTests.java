@@ -43,7 +43,7 @@ class TrustIndexTests {
     }
 
     @Test
-    void whatIsWrittenIsReadSortedByName() {
+    void contentRoundTripsSortedByName() {
         assertThat(TrustIndex.parse(TrustIndex.encode(PINS)))
                 .map(entry -> entry.with(KEY))
                 .containsExactly(PINS.get(1), PINS.get(0), PINS.get(2));

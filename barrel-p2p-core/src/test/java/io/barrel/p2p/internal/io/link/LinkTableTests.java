@@ -38,7 +38,7 @@ class LinkTableTests {
     }
 
     @Test
-    void connectDialsOnceForAllWhoWait() {
+    void connectDialsOnceForAllWaiters() {
         LinkTable table = tableOf(SMALL);
 
         table.connect(peer(LARGE));
@@ -293,7 +293,7 @@ class LinkTableTests {
     }
 
     @Test
-    void linkOverOthersIsDialledUnlessThereIsALinkOrADial() {
+    void linkOverRelaysIsDialledUnlessThereIsALinkOrADial() {
         LinkTable table = tableOf(SMALL);
         Route route = new Route(List.of(SMALL, NodeId.of("m@test"), LARGE));
 
@@ -307,7 +307,7 @@ class LinkTableTests {
     }
 
     @Test
-    void dialOverOthersDoesNotWaitForOneThatIsInFlight() {
+    void dialOverRelaysDoesNotWaitForOneThatIsInFlight() {
         LinkTable table = tableOf(SMALL);
         Route route = new Route(List.of(SMALL, NodeId.of("m@test"), LARGE));
 
@@ -322,7 +322,7 @@ class LinkTableTests {
     }
 
     @Test
-    void redialOfALostLinkIsNotOverruledByADialOverOthers() {
+    void redialOfALostLinkIsNotOverruledByADialOverRelays() {
         LinkTable table = tableOf(SMALL);
         FakeLink link = dialled(1, LARGE);
         table.linkUp(link, null);
@@ -336,7 +336,7 @@ class LinkTableTests {
     }
 
     @Test
-    void directLinkTakesThePlaceOfTheOneThatIsRenewed() {
+    void directLinkReplacesTheOneThatIsRenewed() {
         LinkTable table = tableOf(LARGE);
         FakeLink relayed = inbound(7, SMALL);
         table.linkUp(relayed, null);
@@ -375,7 +375,7 @@ class LinkTableTests {
     }
 
     @Test
-    void whatWaitsForARedialIsBoundedByBytesToo() {
+    void redialQueueIsBoundedByBytesToo() {
         LinkTable table = tableOf(SMALL);
         FakeLink link = dialled(1, LARGE);
         table.linkUp(link, null);

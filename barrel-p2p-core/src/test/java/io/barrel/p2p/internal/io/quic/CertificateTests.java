@@ -60,7 +60,7 @@ class CertificateTests {
     }
 
     @Test
-    void connectionsThatBeginShowTheNewOneAndThoseThatAreUpGoOn() {
+    void connectionsThatBeginShowTheNewOneAndThoseThatAreUpContinue() {
         Link dialled = a.link(b);
         Link accepted = b.lastLink();
         assertThat(isOutdated(a, dialled)).isFalse();
@@ -86,7 +86,7 @@ class CertificateTests {
 
     @Test
     @Tag("long")
-    void everyKindOfKeyThatIsTakenWorks() {
+    void everySupportedKeyTypeWorks() {
         for (SelfSigned selfSigned :
                 List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
             a.transport.certificate(selfSigned.key(), selfSigned.x509());
@@ -100,7 +100,7 @@ class CertificateTests {
 
     /** The codec frees the native half when the Java half is finalized. */
     @Test
-    void replacedCertificateIsLetGoWhenItsLastConnectionHasEnded() {
+    void replacedCertificateIsReleasedWhenItsLastConnectionHasEnded() {
         WeakReference<Object> contexts = linkOnce();
         takeAnother();
         System.gc();

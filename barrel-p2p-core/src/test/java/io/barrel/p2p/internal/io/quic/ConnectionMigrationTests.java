@@ -129,7 +129,7 @@ class ConnectionMigrationTests {
 
     /** The other end sends there until it has been answered from the new port. */
     @Test
-    void portThatALinkHasLeftStaysOpenForWhatIsInFlight() {
+    void portThatALinkHasLeftStaysOpenForPacketsInFlight() {
         Link link = a.link(b);
         assertThat(migrate(a, link)).isEmpty();
         Channel left = a.onLoop(() -> socketOf(link));
@@ -233,7 +233,7 @@ class ConnectionMigrationTests {
     }
 
     @Test
-    void linkMovesOnlySoOften() {
+    void migrationsOfALinkAreBounded() {
         Link link = a.link(b);
         Link theirs = b.lastLink();
         for (int move = 0; move < ConnectionMigration.MAX_MIGRATIONS; move++) {

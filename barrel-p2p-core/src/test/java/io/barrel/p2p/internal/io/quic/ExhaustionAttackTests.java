@@ -58,7 +58,7 @@ class ExhaustionAttackTests {
     }
 
     @Test
-    void requestsToManyAddressesAreAnsweredAndHeldForSoManyOnly() {
+    void requestsToManyAddressesAreAnsweredAndTrackedUpToABound() {
         int requests = ADDRESSES + 1_000;
         double before = handled("message");
         ByteArrayOutputStream flood = new ByteArrayOutputStream();
@@ -128,7 +128,7 @@ class ExhaustionAttackTests {
 
     /** Passed on, it would be refused by the next node, which would close its link to this one for it. */
     @Test
-    void requestForARouteThatGrewTooLongOnItsWayCostsItsSenderTheLinkAndNobodyElse() {
+    void requestForARouteThatGrewTooLongOnItsWayClosesOnlyTheLinkOfItsSender() {
         List<NodeId> visited = IntStream.rangeClosed(1, Route.MAX_NODES)
                 .mapToObj(i -> i == Route.MAX_NODES ? MALLORY : NodeId.of("invented-" + i + "@test"))
                 .toList();
@@ -140,7 +140,7 @@ class ExhaustionAttackTests {
     }
 
     @Test
-    void routeThatDoesNotLeadOverItsSenderCostsHimTheLink() {
+    void routeThatDoesNotLeadOverItsSenderClosesTheLink() {
         Route forged = new Route(List.of(NOBODY, fixture.node.name, fixture.peer.name));
         mallory.send(relay(new RelayMessage.Packet(forged, 1, ByteBuffer.allocate(100))));
 

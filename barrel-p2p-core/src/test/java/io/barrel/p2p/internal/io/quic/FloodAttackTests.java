@@ -43,7 +43,7 @@ class FloodAttackTests {
     }
 
     @Test
-    void initialsOfMadeUpAddressesAreSentRetryTokensAndKeepNothing() throws IOException {
+    void initialsOfSpoofedAddressesAreSentRetryTokensAndKeepNothing() throws IOException {
         try (Spoofers spoofers = new Spoofers(fixture.target, 16)) {
             LoopCost cost = LoopCost.begin(fixture, "Initials");
             for (int i = 0; i < PACKETS; i++) {

@@ -15,7 +15,7 @@ import java.util.List;
 class FrameReaderFuzzTests {
 
     @FuzzTest
-    void streamMayBeCutAnywhere(FuzzedDataProvider data) {
+    void streamMayBeSplitAnywhere(FuzzedDataProvider data) {
         int[] cuts = new int[data.consumeInt(0, 8)];
         for (int i = 0; i < cuts.length; i++) {
             cuts[i] = data.consumeInt(0, 40);

@@ -41,7 +41,7 @@ class FrameReaderTests {
     }
 
     @Test
-    void framesMayBeCutAnywhere() {
+    void framesMayBeSplitAnywhere() {
         ByteBuf stream = Unpooled.wrappedBuffer(frame(2, 3), frame(255, 0), frame(1, 300));
         while (stream.isReadable()) {
             channel.writeInbound(stream.readBytes(1));

@@ -72,7 +72,7 @@ class HandshakeAbuseTests {
     }
 
     @Test
-    void slowPeersAreCutOffByTheTimeoutAtEveryStep() {
+    void slowPeersTimeOutAtEveryStep() {
         LocalNode node = fixture.node("a", SHORT);
         RawPeer attacker = fixture.attacker();
         PeerAddress target = AttackFixture.address(node);
@@ -165,7 +165,7 @@ class HandshakeAbuseTests {
     }
 
     @Test
-    void authenticatedPeerThatBreaksTheFramingOrALinkMessageIsCutOff() {
+    void authenticatedPeerThatBreaksTheFramingOrALinkMessageIsDisconnected() {
         LocalNode node = fixture.node("a");
         byte[] noise = new byte[4_096];
         new Random(3).nextBytes(noise);
@@ -187,7 +187,7 @@ class HandshakeAbuseTests {
     }
 
     @Test
-    void authenticatedPeerThatSendsMalformedMembershipIsCutOffAndNotListenedToAfterwards() {
+    void authenticatedPeerThatSendsMalformedMembershipIsDisconnectedAndIgnoredAfterwards() {
         LocalNode node = fixture.node("a");
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(meters);

@@ -54,7 +54,7 @@ class HandshakeLogTests {
     }
 
     @Test
-    void whoIsRefusedByThePolicyOfAnotherIsWarnedAndTheOtherIsNot() {
+    void nodeThatIsRefusedByThePolicyOfAnotherIsWarnedAndTheOtherIsNot() {
         log.onCompleted(report(AuthFailure.REJECTED, 0, false));
         assertThat(lines.at(Level.WARN)).isEmpty();
 
@@ -104,7 +104,7 @@ class HandshakeLogTests {
     }
 
     @Test
-    void whatIsSuppressedWhenTheNodeStopsIsReported() {
+    void suppressedWarningsAreReportedAtTheStop() {
         fail(AuthFailure.MALFORMED_MESSAGE, 13);
 
         log.close();
@@ -124,7 +124,7 @@ class HandshakeLogTests {
     }
 
     @Test
-    void successAndWhatIsOrdinaryAreNoWarnings() {
+    void successAndOrdinaryFailuresAreNoWarnings() {
         fail(AuthFailure.SELF, 1);
         fail(AuthFailure.NAME_MISMATCH, 1);
         fail(AuthFailure.STALE_INCARNATION, 1);

@@ -63,7 +63,7 @@ class HostilePeerTests {
     }
 
     @Test
-    void peerThatKeepsOpeningForeignStreamsIsCutOff() {
+    void peerThatKeepsOpeningForeignStreamsIsDisconnected() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Link link = a.link(b);
@@ -80,7 +80,7 @@ class HostilePeerTests {
     }
 
     @Test
-    void streamBeforeItsTimeClosesTheConnection() {
+    void prematureStreamClosesTheConnection() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             a.authenticator.completesEarly = true;
@@ -180,7 +180,7 @@ class HostilePeerTests {
     }
 
     @Test
-    void peerThatSendsMuchBeforeItIsAuthenticatedIsCutOff() {
+    void peerThatSendsMuchBeforeItIsAuthenticatedIsDisconnected() {
         try (TransportTestNode b = TransportTestNode.named("b")
                         .handshakeTimeout(Duration.ofMinutes(1))
                         .start();

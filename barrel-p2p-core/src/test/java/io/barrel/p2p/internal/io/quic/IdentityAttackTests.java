@@ -54,7 +54,7 @@ class IdentityAttackTests {
 
     /** The pin of the friend is its public key: it can be shown, and proves nothing. */
     @Test
-    void stolenPinDirectoryIsGoodForNoName() throws IOException {
+    void stolenPinDirectoryAuthenticatesNoName() throws IOException {
         byte[] publicKey = Files.readAllBytes(stolen.resolve("trusted").resolve(fixture.peer.name.fileName() + ".pub"));
         RawConnection connection = fixture.dial();
         runHandshake(connection, fixture.fixture.handshakes("friend"), hello -> {
@@ -68,7 +68,7 @@ class IdentityAttackTests {
     }
 
     @Test
-    void stolenIdentityKeyIsGoodForNothingWithoutTheCookie() {
+    void stolenIdentityKeyIsUselessWithoutTheCookie() {
         NodeIdentity friends = NodeKeys.open(
                         stolen.resolve("keys"),
                         stolen.resolve("quic"),
@@ -106,7 +106,7 @@ class IdentityAttackTests {
 
     @ParameterizedTest
     @MethodSource("names")
-    void nameThatIsNoneIsRefusedAndNoFileIsMade(String name) {
+    void invalidNameIsRefusedAndNoFileIsMade(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         RawConnection connection = fixture.dial();
         runHandshake(

@@ -63,7 +63,7 @@ class InboundPeerAddressTests {
     }
 
     @Test
-    void connectionDoesNotTakeThePlaceOfAnotherWhoseIdBeginsLikeItsOwn() {
+    void connectionDoesNotReplaceAnotherWhoseIdBeginsLikeItsOwn() {
         ConnectionDemux demux = new ConnectionDemux();
         InetSocketAddress peer = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         byte[] id = demux.newConnectionId(peer);

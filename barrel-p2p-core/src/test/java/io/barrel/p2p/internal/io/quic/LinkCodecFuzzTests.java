@@ -6,7 +6,7 @@ import io.barrel.p2p.fuzz.DecoderContract;
 class LinkCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.survives(input, LinkCodec::decode, LinkCodec::encode);
     }
 }

@@ -28,7 +28,7 @@ class LinkCodecTests {
     }
 
     @Property
-    void everyMessageComesBackAsItWasAndIsSmall(Inputs inputs) {
+    void everyMessageRoundTripsAndIsSmall(Inputs inputs) {
         LinkMessage message = message(inputs);
         ByteBuffer bytes = LinkCodec.encode(message);
 
@@ -69,7 +69,7 @@ class LinkCodecTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"ff0102", "0a", "0a0508", "1a0309ff", "22", "00"})
-    void whatIsNoMessageIsRefused(String hex) {
+    void invalidMessageIsRefused(String hex) {
         assertThatExceptionOfType(MalformedInputException.class).isThrownBy(() -> LinkCodec.decode(bytes(hex)));
     }
 

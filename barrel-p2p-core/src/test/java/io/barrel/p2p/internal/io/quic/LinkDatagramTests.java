@@ -14,7 +14,7 @@ class LinkDatagramTests {
     private static final LinkDatagram ALIVE = new LinkDatagram(LinkDatagram.KEEP_ALIVE, 0, 0);
 
     @Test
-    void whatIsWrittenIsRead() {
+    void contentRoundTrips() {
         for (LinkDatagram datagram : new LinkDatagram[] {
             ALIVE,
             new LinkDatagram(LinkDatagram.SHRINK, 0, 0),

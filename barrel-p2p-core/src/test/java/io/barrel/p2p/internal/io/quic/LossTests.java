@@ -91,7 +91,7 @@ class LossTests {
     }
 
     @Test
-    void pausedLoopDoesNotTakeItsPeerForLost() throws InterruptedException {
+    void pausedLoopDoesNotDeclareItsPeerLost() throws InterruptedException {
         try (TransportTestNode a = TransportTestNode.named("a")
                         .idleTimeout(Duration.ofSeconds(2))
                         .start();

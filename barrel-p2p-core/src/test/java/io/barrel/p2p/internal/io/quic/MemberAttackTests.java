@@ -83,7 +83,7 @@ class MemberAttackTests {
     /** ALIVE, LEFT, SUSPECT and DEAD of the friend: only it may send the first two, the others claim to come from the node. */
     @ParameterizedTest
     @CsvSource({"0, 900, ", "3, 0, ", "1, 0, victim@test", "2, 0, victim@test"})
-    void newsOfAMemberInTheNameOfAnotherIsRefused(int rank, int refutation, @Nullable String accuser) {
+    void memberUpdateInTheNameOfAnotherIsRefused(int rank, int refutation, @Nullable String accuser) {
         Member friend = friend();
         NodeId by = accuser == null ? null : NodeId.of(accuser);
         assertRefused("forged", () -> publish(delta(entry(friend, friend.incarnation(), refutation, rank, by))));
@@ -96,7 +96,7 @@ class MemberAttackTests {
     /** Any member may send that, and the accused refutes it. */
     @ParameterizedTest
     @CsvSource({"1", "2"})
-    void accusationOfALivingMemberIsAnsweredAndNobodyDies(int rank) {
+    void accusationOfALiveMemberIsRefutedAndNobodyDies(int rank) {
         publish(delta(entry(friend(), friend().incarnation(), ++refutation, rank, MALLORY)));
 
         eventually().until(() -> events.stream().anyMatch(event -> isSuspected(event, fixture.peer.name)));
@@ -105,7 +105,7 @@ class MemberAttackTests {
     }
 
     @Test
-    void accusationOfTheNodeItselfIsAnsweredByIt() {
+    void accusationOfTheNodeItselfIsRefuted() {
         Member self = member(fixture.node.name);
         publish(delta(entry(self, self.incarnation(), ++refutation, DEAD, MALLORY)));
 
@@ -115,7 +115,7 @@ class MemberAttackTests {
     }
 
     @Test
-    void stampsOfTheFarFutureAreRefusedAndMoveNoClock() {
+    void timestampsFromTheFarFutureAreRefusedAndMoveNoClock() {
         long future = (System.currentTimeMillis() + Duration.ofDays(365).toMillis()) << 16;
         Member friend = friend();
         assertRefused("clock_skew", () -> publish(delta(entry(friend, future, 0, SUSPECT, MALLORY))));
@@ -148,7 +148,7 @@ class MemberAttackTests {
     }
 
     @Test
-    void oversizedAndMalformedNewsIsRefused() {
+    void oversizedAndMalformedUpdatesAreRefused() {
         Member friend = friend();
         ReplicaEntry honest = entry(friend, friend.incarnation(), 0, SUSPECT, MALLORY);
         ReplicaEntry bloated =

@@ -67,7 +67,7 @@ class RelayAttackTests {
     }
 
     @Test
-    void manInTheMiddleThatPresentsTheServersCertificateToTheServerIsTheEndOfIt() throws Exception {
+    void manInTheMiddleThatPresentsTheServersCertificateToTheServerEndsIt() throws Exception {
         LocalNode server = fixture.node("a");
         RawPeer middle = fixture.attacker(certificateOf(server));
 

@@ -20,7 +20,7 @@ class RetryTokensFuzzTests {
 
     /** Nobody but the server makes a token: neither from nothing nor from one of another time, address or connection. */
     @FuzzTest
-    void onlyTheTokenItselfIsGood(FuzzedDataProvider data) {
+    void onlyTheTokenItselfIsValid(FuzzedDataProvider data) {
         // One object of the class gets every input, and the clock goes on.
         new RetryTokensFuzzTests().play(data);
     }

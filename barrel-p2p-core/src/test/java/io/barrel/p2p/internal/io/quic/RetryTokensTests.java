@@ -45,7 +45,7 @@ class RetryTokensTests {
     }
 
     @Test
-    void nobodyIsAskedWhileFewArePending() {
+    void noRetryIsSentWhileFewArePending() {
         pending.set(1);
         ByteBuf token = Unpooled.buffer();
         assertThat(tokens.writeToken(token, Unpooled.wrappedBuffer(DCID), CLIENT))
@@ -54,7 +54,7 @@ class RetryTokensTests {
     }
 
     @Test
-    void tokenIsGoodForItsAddressAndCarriesTheConnectionId() {
+    void tokenIsValidForItsAddressAndCarriesTheConnectionId() {
         ByteBuf token = token();
         int offset = tokens.validateToken(token.slice(), CLIENT);
         assertThat(offset).isPositive();
@@ -64,7 +64,7 @@ class RetryTokensTests {
     }
 
     @Test
-    void tokenIsWorthNothingElsewhere() {
+    void tokenIsInvalidElsewhere() {
         ByteBuf token = token();
         assertThat(tokens.validateToken(token.slice(), address(1, 4_001))).isEqualTo(-1);
         assertThat(tokens.validateToken(token.slice(), address(2, 4_000))).isEqualTo(-1);

@@ -55,7 +55,7 @@ class StreamAttackTests {
     }
 
     @Test
-    void streamsOfAStrangerThatDripTheirTagsEndWithTheHandshake() {
+    void streamsOfAnUnauthenticatedPeerThatDripTheirTagsEndWithTheHandshake() {
         RawConnection connection = fixture.dial();
         for (int i = 0; i < GRANTED; i++) {
             drip(connection, QuicStreamType.BIDIRECTIONAL);
@@ -86,7 +86,7 @@ class StreamAttackTests {
     }
 
     @Test
-    void memberThatKeepsOpeningStreamsIsCutOff() {
+    void memberThatKeepsOpeningStreamsIsDisconnected() {
         HostileMember member = fixture.member("mallory-opens");
         double before = fixture.count("streams.preamble.dropped");
         int opened = 0;
@@ -106,7 +106,7 @@ class StreamAttackTests {
     }
 
     @Test
-    void lanesBeyondThoseThatThereAreAreReset() {
+    void excessLanesAreReset() {
         HostileMember member = fixture.member("mallory-lanes");
         double before = fixture.count("streams.preamble.dropped");
         double ignoredBefore = ignoredMessages();

@@ -82,7 +82,7 @@ class SqliteStoreTests {
     }
 
     @Test
-    void whatWasWrittenIsThereAfterwards() throws IOException {
+    void writesAreDurable() throws IOException {
         ReplicaEntry tombstone = new ReplicaEntry(
                 entry("gone", 1, "").key(), entry("gone", 1, "").version(), null);
         write(
@@ -101,13 +101,13 @@ class SqliteStoreTests {
     }
 
     @Test
-    void entryWithoutAKeyIsOneLikeOthers() {
+    void entryWithoutAKeyIsStoredLikeOthers() {
         write(keep("", 1, ""));
         assertThat(read().entries().get(STATE_NAME)).containsExactly(entry("", 1, ""));
     }
 
     @Test
-    void nothingIsMadeBeforeThereIsSomethingToKeep() {
+    void fileIsCreatedByTheFirstWrite() {
         assertThat(read()).isEqualTo(StoredEntries.NOTHING);
         assertThat(directory()).doesNotExist();
     }

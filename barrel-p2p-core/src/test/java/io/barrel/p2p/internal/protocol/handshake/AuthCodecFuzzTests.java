@@ -8,7 +8,7 @@ import io.barrel.p2p.fuzz.DecoderContract;
 class AuthCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.decoded(() -> AuthCodec.decode(input)).ifPresent(message -> {
             byte[] body = AuthCodec.body(message);
             assertThat(AuthCodec.decode(body)).hasSameClassAs(message);

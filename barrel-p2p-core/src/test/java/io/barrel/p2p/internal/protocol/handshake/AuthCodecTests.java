@@ -36,7 +36,7 @@ class AuthCodecTests {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void everyMessageSurvivesItsEncoding(AuthMessage message) {
+    void everyMessageRoundTrips(AuthMessage message) {
         byte[] body = AuthCodec.body(message);
 
         AuthMessage decoded = AuthCodec.decode(body);

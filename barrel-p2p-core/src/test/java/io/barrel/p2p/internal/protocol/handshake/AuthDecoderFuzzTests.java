@@ -14,7 +14,7 @@ import java.util.List;
 class AuthDecoderFuzzTests {
 
     @FuzzTest
-    void streamMayBeCutAnywhere(FuzzedDataProvider data) {
+    void streamMayBeSplitAnywhere(FuzzedDataProvider data) {
         int cuts = data.consumeInt(0, 8);
         int[] lengths = new int[cuts];
         for (int i = 0; i < cuts; i++) {

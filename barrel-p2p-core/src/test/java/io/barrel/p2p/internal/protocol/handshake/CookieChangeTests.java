@@ -18,7 +18,7 @@ class CookieChangeTests {
     private final HandshakeTestNode bob = new HandshakeTestNode("bob@b");
 
     @Test
-    void changedNodeAndOneWithTheFormerCookieMeetFromEitherSide() {
+    void changedNodeAndOneWithThePreviousCookieMeetFromEitherSide() {
         bob.cookie("former");
 
         assertThat(HandshakePair.of(alice, bob).run().ends()).allMatch(HandshakeEnd::isEstablished);
@@ -26,7 +26,7 @@ class CookieChangeTests {
     }
 
     @Test
-    void nodeThatHasOnlyThePresentCookieIsLetIn() {
+    void nodeThatHasOnlyTheCurrentCookieIsAdmitted() {
         bob.cookie("present");
 
         assertThat(HandshakePair.of(bob, alice).run().ends()).allMatch(HandshakeEnd::isEstablished);

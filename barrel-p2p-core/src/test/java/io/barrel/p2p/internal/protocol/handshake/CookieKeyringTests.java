@@ -41,7 +41,7 @@ class CookieKeyringTests {
     }
 
     @Test
-    void peerThatWasNotMetIsShownTheFormerCookieUntilOneRefusesIt() {
+    void peerThatWasNotMetIsShownThePreviousCookieUntilOneRefusesIt() {
         cookies.onAuthenticated(OTHER, PRESENT, List.of());
         assertThat(cookies.cookieFor(PEER, List.of())).isEqualTo(FORMER);
 
@@ -50,7 +50,7 @@ class CookieKeyringTests {
     }
 
     @Test
-    void peerThatEndedIsTakenToComeBackWithThePresentCookie() {
+    void peerThatEndedIsAssumedToRestartWithTheCurrentCookie() {
         cookies.onAuthenticated(PEER, FORMER, List.of());
         cookies.onPeerStopped(PEER);
 
@@ -60,7 +60,7 @@ class CookieKeyringTests {
     }
 
     @Test
-    void peerMetLongestAgoIsForgotten() {
+    void leastRecentlySeenPeerIsForgotten() {
         cookies.onAuthenticated(PEER, PRESENT, List.of());
         for (int i = 0; i < CookieKeyring.MAX_PEERS; i++) {
             cookies.onAuthenticated(NodeId.of("n" + i + "@test"), FORMER, List.of());

@@ -132,7 +132,7 @@ class HandshakeAttackTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void strangerWithoutTheCookieLeavesNoPin(boolean strangerDials) {
+    void peerWithoutTheCookieLeavesNoPin(boolean strangerDials) {
         HandshakeTestNode stranger = mallory.cookie("guess");
         HandshakePair pair =
                 (strangerDials ? HandshakePair.of(stranger, server) : HandshakePair.of(server, stranger)).run();
@@ -143,7 +143,7 @@ class HandshakeAttackTests {
     }
 
     @Test
-    void strangerThatAnswersAnythingForAProofLeavesNoPin() {
+    void peerWithAnInvalidProofLeavesNoPin() {
         HandshakeEnd end =
                 HandshakeEnd.server(server.authOff(), mallory.certificate).start();
         end.receive(
@@ -231,7 +231,7 @@ class HandshakeAttackTests {
     }
 
     @Test
-    void slowPeerIsCutOffByTheTimeoutInEveryState() {
+    void slowPeerTimesOutInEveryState() {
         int length = HandshakePair.of(victim, server).run().client.transcript().length;
         Set<String> states = new HashSet<>();
         for (int end = 0; end < length; end++) {

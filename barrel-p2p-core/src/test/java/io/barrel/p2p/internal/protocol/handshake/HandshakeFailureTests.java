@@ -124,7 +124,7 @@ class HandshakeFailureTests {
 
     @ParameterizedTest
     @ValueSource(longs = {30_000, -30_000})
-    void clockAtTheEdgeOfTheWindowIsTaken(long offset) {
+    void clockAtTheEdgeOfTheWindowIsAccepted(long offset) {
         bob.clock += offset;
 
         HandshakePair pair = HandshakePair.of(alice, bob).run();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class HandshakePropertyTests {
 
     @Property(tries = 100)
-    void endsAgreeHoweverTheirStreamsAreCut(Inputs inputs) {
+    void endsAgreeHoweverTheirStreamsAreSplit(Inputs inputs) {
         int longest = inputs.intBetween(1, 200);
         Random random = new Random(inputs.nextLong());
         HandshakePair pair = HandshakePair.of(new HandshakeTestNode("a@h"), new HandshakeTestNode("b@h"))

@@ -27,7 +27,7 @@ class HandshakeReporterTests {
             reported::add);
 
     @Test
-    void refusalOfAPeerThatGetsInWithItsNextCookieIsNotReported() {
+    void refusalOfAPeerThatIsAdmittedWithItsNextCookieIsNotReported() {
         HandshakeReport in = report("a", 1, null);
         reports.onCookieRefused(report("a", 1, AuthFailure.COOKIE_MISMATCH), true);
         reports.onCompleted(in);
@@ -37,7 +37,7 @@ class HandshakeReporterTests {
     }
 
     @Test
-    void refusalOfAPeerThatDoesNotGetInIsReported() {
+    void refusalOfAPeerThatIsNotAdmittedIsReported() {
         HandshakeReport refusal = report("a", 1, AuthFailure.COOKIE_MISMATCH);
         reports.onCookieRefused(refusal, true);
         HandshakeReport fromElsewhere = report("a", 2, null);

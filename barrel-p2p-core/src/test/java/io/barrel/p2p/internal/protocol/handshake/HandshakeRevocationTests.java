@@ -83,7 +83,7 @@ class HandshakeRevocationTests {
     }
 
     @Test
-    void whoIsRevokedWhileItIsBeingAdmittedIsRefused() {
+    void peerThatIsRevokedWhileItIsBeingAdmittedIsRefused() {
         revocations.nodes.add(alice.id);
         revocations.from = 1;
 
@@ -94,7 +94,7 @@ class HandshakeRevocationTests {
     }
 
     @Test
-    void othersAreLetIn() {
+    void othersAreAdmitted() {
         revocations.nodes.add(NodeId.of("thief@b"));
 
         HandshakePair pair = run(true);

@@ -20,7 +20,7 @@ class HandshakeTests {
     private final HandshakeTestNode bob = new HandshakeTestNode("bob@b");
 
     @Test
-    void strangersUnderTofuPinEachOtherAndAgreeOnTheLink() {
+    void unknownPeersUnderTofuPinEachOtherAndAgreeOnTheLink() {
         HandshakePair pair = HandshakePair.of(alice, bob).run();
 
         AuthenticatedPeer bobAsSeen = pair.client.established();
@@ -41,7 +41,7 @@ class HandshakeTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 64, 1000})
-    void bytesMayBeCutAnywhere(int piece) {
+    void bytesMayBeSplitAnywhere(int piece) {
         HandshakePair pair = HandshakePair.of(alice, bob).start();
         pair.drain(piece);
 
@@ -50,7 +50,7 @@ class HandshakeTests {
     }
 
     @Test
-    void eitherEndMaySpeakFirst() {
+    void eitherEndMaySendFirst() {
         HandshakePair pair = HandshakePair.of(alice, bob);
         pair.server.start();
         byte[] early = pair.server.take(Integer.MAX_VALUE);

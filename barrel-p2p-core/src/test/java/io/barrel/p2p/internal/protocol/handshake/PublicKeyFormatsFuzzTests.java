@@ -8,7 +8,7 @@ import io.barrel.p2p.fuzz.DecoderContract;
 class PublicKeyFormatsFuzzTests {
 
     @FuzzTest
-    void whatIsReadIsAKeyAndReadsTheSameRaw(byte[] input) {
+    void parsedKeyRoundTripsInRawForm(byte[] input) {
         DecoderContract.decoded(() -> PublicKeyFormats.parse(input))
                 .ifPresent(
                         key -> assertThat(PublicKeyFormats.parse(key.bytes())).isEqualTo(key));

@@ -90,7 +90,7 @@ class RevocationFileTests {
     }
 
     @Test
-    void whatIsWrittenIsReadWithWhoIssuedItAndWhatWasLifted() throws IOException {
+    void contentRoundTripsWithWhoIssuedItAndWhatWasLifted() throws IOException {
         Path directory = fresh();
         RevocationRegistry registry = registry();
         revoke(registry, THIEF);

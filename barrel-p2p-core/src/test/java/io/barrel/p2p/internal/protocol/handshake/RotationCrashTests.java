@@ -314,7 +314,7 @@ class RotationCrashTests {
 
     @ParameterizedTest
     @EnumSource
-    void aDiskThatFailsForGoodNeverMixesPairs(Rotation rotation) throws IOException {
+    void aDiskThatFailsPermanentlyNeverMixesPairs(Rotation rotation) throws IOException {
         for (int step = 0; ; step++) {
             Path data = fresh();
             Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.neverCrashing()));

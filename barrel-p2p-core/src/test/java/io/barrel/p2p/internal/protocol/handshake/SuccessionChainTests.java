@@ -89,7 +89,7 @@ class SuccessionChainTests {
     }
 
     @Test
-    void whatIsWrittenIsRead() throws IOException {
+    void contentRoundTrips() throws IOException {
         SuccessionFile file = new SuccessionFile(new SecureFiles(), directory);
         assertThat(file.read().isEmpty()).isTrue();
         file.write(chain(16));

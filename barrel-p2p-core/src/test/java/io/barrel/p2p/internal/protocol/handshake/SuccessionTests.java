@@ -247,7 +247,7 @@ class SuccessionTests {
     }
 
     @Test
-    void whatWasFollowedWhileAllClocksWereAheadDoesNotHoldUpTheNextKey() {
+    void successionFollowedWhileAllClocksWereAheadDoesNotDelayTheNextKey() {
         followIntoFuture(first, second);
         HandshakePair pair = dial(third, link(first, second, -20), link(second, third, -10));
 
@@ -256,7 +256,7 @@ class SuccessionTests {
     }
 
     @Test
-    void keyThatGaveWayWhileAllClocksWereAheadIsNotFollowedBack() {
+    void keyThatWasReplacedWhileAllClocksWereAheadIsNotFollowedBack() {
         followIntoFuture(first, second);
 
         assertRefused(dial(first, link(second, first, -10)), "older than the pin");

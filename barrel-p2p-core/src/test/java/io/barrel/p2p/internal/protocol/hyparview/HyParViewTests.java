@@ -46,7 +46,7 @@ class HyParViewTests {
     }
 
     @Test
-    void timerForWhatIsDueSleepsWhileNothingIs() {
+    void noTimerRunsWhileNothingIsDue() {
         machine.withActive(FIVE);
         long pauses = 0;
         for (int checks = 0; checks < 20; checks++) {

@@ -80,7 +80,7 @@ class MembershipCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void damagedBytesAreRefusedOrDecoded(Inputs inputs) {
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<MembershipMessage> all = messages().toList();
         ByteBuffer valid = MembershipCodec.encode(all.get(random.nextInt(all.size())));

@@ -102,7 +102,7 @@ class OverlayRepairTests {
     }
 
     @Test
-    void peerHeardOverTheOverlayIsNotLost() {
+    void peerSeenOverTheOverlayIsNotLost() {
         machine.withActive("a", "x");
         lose("x");
         assertThat(machine.view.lostCount()).isOne();
@@ -139,7 +139,7 @@ class OverlayRepairTests {
     }
 
     @Test
-    void livingMemberIsDialledOnlyInASmallClusterAndForAFreeSlot() {
+    void liveMemberIsDialledOnlyInASmallClusterAndForAFreeSlot() {
         machine.handle(new MembershipInput.MemberAlive(peer("x"), 31));
         assertThat(machine.passive()).isEmpty();
 

@@ -40,7 +40,7 @@ class ProximityOptimizerTests {
     }
 
     @Test
-    void nearerPeerIsTakenInForTheFarthestButOneWhichIsNamedInTheAnswer() {
+    void nearerPeerReplacesTheSecondFarthestWhichIsNamedInTheAnswer() {
         away("x", 5);
         machine.receive("x", new Neighbor(9, Priority.NEARER));
 
@@ -122,7 +122,7 @@ class ProximityOptimizerTests {
     }
 
     @Test
-    void acceptedEdgeThatIsNoLongerNearerIsGivenBack() {
+    void acceptedEdgeThatIsNoLongerNearerIsDropped() {
         long edge = approach("x", 5);
         away("x", 45);
         machine.receive("x", new NeighborReply(edge, true, peer("y")));

@@ -95,7 +95,7 @@ class GossipCodecTests {
     }
 
     @Test
-    void largestMessagesComeBackAndFitAFrame() {
+    void largestMessagesRoundTripAndFitAFrame() {
         Push push = new Push(
                 GREATEST_ID,
                 "t".repeat(Gossip.MAX_TOPIC),
@@ -158,7 +158,7 @@ class GossipCodecTests {
     }
 
     @Test
-    void cutOffFramesAreRefused() {
+    void truncatedFramesAreRefused() {
         ByteBuffer encoded = GossipCodec.encode(new GossipFrame(1, new Graft(List.of(id(1)))));
         for (int length = 0; length < encoded.remaining(); length++) {
             refuses(encoded.duplicate().limit(length));
@@ -214,7 +214,7 @@ class GossipCodecTests {
     }
 
     @Property(tries = 3_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void damagedBytesAreRefusedOrDecoded(Inputs inputs) {
         long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);
         List<GossipMessage> all = messages().toList();
@@ -229,7 +229,7 @@ class GossipCodecTests {
     }
 
     @Property(tries = 2_000)
-    void anyBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void anyBytesAreRefusedOrDecoded(Inputs inputs) {
         byte[] bytes = inputs.bytes();
         understandsOrRefuses(bytes);
         understandsOrRefuses(frame(bytes, 0).array());

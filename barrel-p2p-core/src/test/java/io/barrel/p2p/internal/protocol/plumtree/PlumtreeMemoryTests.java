@@ -47,7 +47,7 @@ class PlumtreeMemoryTests {
     }
 
     @Test
-    void requestForABroadcastThatFoundNoRoomIsReported() {
+    void requestForABroadcastThatDidNotFitTheCacheIsReported() {
         PlumtreeFixture machine = PlumtreeFixture.with(SMALL_CACHE, "a", "b");
         machine.handle(new GossipInput.MemberUp(PlumtreeFixture.node("b")));
         Graft first = new Graft(List.of(id(0)));
@@ -95,7 +95,7 @@ class PlumtreeMemoryTests {
     }
 
     @Test
-    void cacheForgetsTheEldestBeyondItsBytes() {
+    void cacheEvictsTheEldestBeyondItsBytes() {
         long two = 2L * (100 + MessageCache.OVERHEAD);
         PlumtreeFixture machine = cached(two);
         for (int i = 1; i <= 3; i++) {
@@ -116,7 +116,7 @@ class PlumtreeMemoryTests {
 
     /** A member that wants the same again and again would take all there is of the way out. */
     @Test
-    void peerIsAnsweredOnlySoOftenForOneBroadcast() {
+    void graftsOfOneBroadcastAreBoundedPerPeer() {
         PlumtreeFixture machine = cached(10_000).up("b").receive("a", payload(1, 100));
         for (int i = 0; i < MessageCache.MAX_RESENDS; i++) {
             assertThat(machine.receive("b", new Graft(List.of(id(1)))).receivers(Push.class))
@@ -142,7 +142,7 @@ class PlumtreeMemoryTests {
 
     /** Ids are forgotten by their number too, and echoes are ids without a payload. */
     @Test
-    void copyOfWhatIsStillKeptIsNotKeptTwice() {
+    void duplicateIsNotCachedTwice() {
         MessageCache cache = new MessageCache(60_000, 1L << 30);
         cache.add(payload(1, 100), null, 1, false);
         cache.add(payload(1, 100), null, 2, false);
@@ -172,7 +172,7 @@ class PlumtreeMemoryTests {
     }
 
     @Test
-    void cacheForgetsWhatIsTooOld() {
+    void cacheEvictsExpiredBroadcasts() {
         PlumtreeFixture machine = PlumtreeFixture.with("a").receive("a", push(1, 0));
         machine.advance(30_000);
         machine.receive("a", push(2, 0));
@@ -268,7 +268,7 @@ class PlumtreeMemoryTests {
     }
 
     @Test
-    void whatAllAnnounceIsAbandonedLikeWhatOneDoes() {
+    void missingBroadcastIsAbandonedHoweverManyAnnounceIt() {
         PlumtreeFixture machine = PlumtreeFixture.with(SMALL_CACHE, "a", "b", "c");
         for (int i = 0; i <= MissingMessages.MIN_CAPACITY; i++) {
             for (String peer : List.of("a", "b", "c")) {
@@ -282,7 +282,7 @@ class PlumtreeMemoryTests {
     }
 
     @Test
-    void onlySoManyAnnouncersOfABroadcastAreRemembered() {
+    void announcersOfABroadcastAreBounded() {
         PlumtreeFixture machine = PlumtreeFixture.with("a");
         for (int i = 0; i < MissingMessages.MAX_ANNOUNCERS + 3; i++) {
             machine.receive("n" + i, ihave(announcement(1, 0)));

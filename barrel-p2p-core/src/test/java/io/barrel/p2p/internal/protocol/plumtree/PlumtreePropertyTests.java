@@ -36,7 +36,7 @@ class PlumtreePropertyTests {
     }
 
     @Property(tries = 200)
-    void treeIsWholeAgainAfterAStorm(Inputs inputs) {
+    void treeIsRepairedAfterAStorm(Inputs inputs) {
         int size = inputs.intBetween(5, 12);
         long seed = inputs.nextLong();
         PlumtreeNet pump = new PlumtreeNet(size, seed);

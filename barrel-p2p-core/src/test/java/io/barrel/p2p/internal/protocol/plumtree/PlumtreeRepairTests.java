@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PlumtreeRepairTests {
 
     @Test
-    void announcementsOfAMomentGoInOneMessage() {
+    void announcementsAreBatched() {
         PlumtreeFixture machine = PlumtreeFixture.with("a", "lazy").receive("lazy", new Prune());
         machine.receive("a", push(1, 0)).receive("a", push(2, 1));
         assertThat(machine.advance(49).sent()).isEmpty();
@@ -118,7 +118,7 @@ class PlumtreeRepairTests {
     }
 
     @Test
-    void announcerThatLeftIsPassedOver() {
+    void announcerThatLeftIsSkipped() {
         PlumtreeFixture machine = PlumtreeFixture.with("a", "b")
                 .receive("a", ihave(announcement(1, 0)))
                 .receive("b", ihave(announcement(1, 0)))

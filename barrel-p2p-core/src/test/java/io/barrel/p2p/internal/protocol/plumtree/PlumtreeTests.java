@@ -146,7 +146,7 @@ class PlumtreeTests {
     }
 
     @Test
-    void muchShorterLazyPathTakesThePlaceOfTheEagerOne() {
+    void muchShorterLazyPathReplacesTheEagerOne() {
         PlumtreeFixture machine = PlumtreeFixture.with("far", "near").receive("near", new Prune());
         machine.receive("near", ihave(announcement(1, 1)));
         machine.receive("far", push(1, 5));
@@ -249,7 +249,7 @@ class PlumtreeTests {
     }
 
     @Test
-    void broadcastOfAStrangerIsDeliveredAndForwardedAndTheTreeStays() {
+    void broadcastOfANonNeighbourIsDeliveredAndForwardedAndTheTreeStays() {
         PlumtreeFixture machine = PlumtreeFixture.with("a", "b").receive("b", new Prune());
         machine.receive("stranger", push(1, 0));
         assertThat(machine.delivered()).containsExactly("payload 1");
@@ -262,7 +262,7 @@ class PlumtreeTests {
     }
 
     @Test
-    void longPathOfAStrangerOptimisesNothing() {
+    void longPathOfANonNeighbourOptimisesNothing() {
         PlumtreeFixture machine = PlumtreeFixture.with("near").receive("near", new Prune());
         machine.receive("near", ihave(announcement(1, 0)));
         machine.receive("stranger", push(1, 900));
@@ -271,7 +271,7 @@ class PlumtreeTests {
     }
 
     @Test
-    void strangerIsGraftedAndAnsweredAndDoesNotBecomeANeighbour() {
+    void nonNeighbourIsGraftedAndAnsweredAndDoesNotBecomeANeighbour() {
         PlumtreeFixture machine = PlumtreeFixture.with("a").receive("stranger", ihave(announcement(1, 0)));
         assertThat(machine.advance(500).receivers(Graft.class)).containsExactly("stranger");
         machine.receive("a", push(2, 0)).receive("stranger", new Graft(List.of(id(2))));
@@ -324,7 +324,7 @@ class PlumtreeTests {
     }
 
     @Test
-    void replacedLinkOfAStrangerChangesNothing() {
+    void replacedLinkOfANonNeighbourChangesNothing() {
         PlumtreeFixture machine = PlumtreeFixture.with("a").receive("a", push(1, 0));
         machine.handle(new GossipInput.LinkReplaced(PlumtreeFixture.node("stranger")));
         assertThat(machine.outputs).isEmpty();

@@ -30,7 +30,7 @@ class PacketRelayTests {
     }
 
     @Test
-    void packetGoesOnToTheNextNode() {
+    void packetIsForwardedToTheNextNode() {
         nodes.linked.add(B);
 
         relay.onReceived(A, new RelayMessage.Packet(ROUTE, 1, PACKET), 0);
@@ -43,7 +43,7 @@ class PacketRelayTests {
     }
 
     @Test
-    void packetForThisNodeArrivesWithTheWayBack() {
+    void packetForThisNodeArrivesWithTheReturnRoute() {
         relay = relayOf(B);
 
         relay.onReceived(R, new RelayMessage.Packet(ROUTE, 2, PACKET), 0);

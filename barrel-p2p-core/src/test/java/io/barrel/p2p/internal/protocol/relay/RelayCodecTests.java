@@ -34,7 +34,7 @@ class RelayCodecTests {
     }
 
     @Test
-    void everyMessageSurvives() {
+    void everyMessageRoundTrips() {
         survives(new RelayMessage.Request(-5, node("b"), 5, List.of(node("a"))));
         survives(new RelayMessage.Reply(Long.MAX_VALUE, true, ROUTE.nodes()));
         survives(new RelayMessage.Reply(0, false, List.of(node("a"), node("r"))));
@@ -49,7 +49,7 @@ class RelayCodecTests {
     }
 
     @Test
-    void boundsAreKept() {
+    void boundsAreEnforced() {
         refused(new RelayMessage.Packet(ROUTE, 1, ByteBuffer.allocate(RelayCodec.MAX_PACKET + 1)));
         refused(new RelayMessage.Packet(ROUTE, 1, ByteBuffer.allocate(0)));
         refused(new RelayMessage.Packet(ROUTE, 3, ByteBuffer.allocate(1)));
@@ -62,7 +62,7 @@ class RelayCodecTests {
     }
 
     @Test
-    void routeThatPassesANodeTwiceIsNone() {
+    void routeThatPassesANodeTwiceIsInvalid() {
         assertThatExceptionOfType(MalformedInputException.class)
                 .isThrownBy(() -> new Route(List.of(node("a"), node("b"), node("a"))));
         assertThatExceptionOfType(MalformedInputException.class)

@@ -61,7 +61,7 @@ class RelayManagerTests {
     }
 
     @Test
-    void nodeThatCannotBeDialledIsLinkedOverOthers() {
+    void nodeThatCannotBeDialledIsLinkedOverRelays() {
         relays.connect(FAR, 0);
         assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
@@ -73,7 +73,7 @@ class RelayManagerTests {
     }
 
     @Test
-    void nodeWithoutAnyWayIsUnreachableForTheFirstReason() {
+    void nodeWithoutAnyRouteIsUnreachableForTheFirstReason() {
         relays.connect(FAR, 0);
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
         reply(false);
@@ -91,7 +91,7 @@ class RelayManagerTests {
     }
 
     @Test
-    void knownRouteIsTriedFirstAndThenADirectWay() {
+    void knownRouteIsTriedFirstAndThenADirectPath() {
         linkOverTheNeighbour();
         relays.onUnlinked(FAR.node(), 0);
         relays.connect(FAR, 0);
@@ -113,7 +113,7 @@ class RelayManagerTests {
     }
 
     @Test
-    void directWayIsTriedAgainForAsLongAsThereIsNone() {
+    void directPathIsRetriedForAsLongAsThereIsNone() {
         linkOverTheNeighbour();
         relays.onTimer(new RelayTimer.Renew(), 60_000);
         assertThat(outputs)

@@ -36,7 +36,7 @@ class RouterPropertyTests {
     }
 
     @Property
-    void everySearchEndsOnceAndEveryRouteIsAWay(Inputs inputs) {
+    void everySearchEndsOnceAndEveryRouteIsValid(Inputs inputs) {
         long seed = inputs.nextLong();
         int links = inputs.intBetween(0, 40);
         int paths = inputs.intBetween(0, 20);
@@ -59,7 +59,7 @@ class RouterPropertyTests {
     }
 
     @Property
-    void wayIsFoundIfEveryNeighbourHasOne(Inputs inputs) {
+    void routeIsFoundIfEveryNeighbourHasOne(Inputs inputs) {
         long seed = inputs.nextLong();
         int links = inputs.intBetween(4, 40);
         RouterNet net = network(seed, links, 0);

@@ -26,7 +26,7 @@ class RouterTests {
     }
 
     @Test
-    void neighbourThatIsLinkedIsTheWay() {
+    void neighbourThatIsLinkedIsTheRelay() {
         RouterNet net = net("a", "r", "b");
         net.link("a", "r");
         net.link("r", "b");
@@ -62,7 +62,7 @@ class RouterTests {
     }
 
     @Test
-    void requestGoesFiveNodesFarAndNoFarther() {
+    void requestTravelsAtMostFiveHops() {
         RouterNet net = net("a", "1", "2", "3", "4", "5", "6", "b");
         net.link("a", "1");
         net.link("1", "2");
@@ -177,7 +177,7 @@ class RouterTests {
 
     /** An honest node that passed it on, or answered it, would be dropped by the next: a message names seven nodes. */
     @Test
-    void requestThatClaimsToHaveComeFarIsNotPassedOnBeyondWhatAnAnswerNames() {
+    void requestThatClaimsToHaveComeFarIsNotForwardedBeyondWhatAnAnswerNames() {
         RouterNet net = net("a", "r", "b");
         net.link("a", "r");
         net.link("r", "b");

@@ -22,7 +22,7 @@ class DigestTreeTests {
     private static final Comparator<ReplicaEntry> PLACE = (a, b) -> a.comparePosition(b.keyHash(), b.key());
 
     @Property(tries = 60)
-    void holdsWhatAMapHolds(Inputs inputs) {
+    void behavesLikeAMap(Inputs inputs) {
         int keys = inputs.intBetween(1, 3_000);
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         DigestTree tree = new DigestTree(ReplicaEntry::isTombstone);

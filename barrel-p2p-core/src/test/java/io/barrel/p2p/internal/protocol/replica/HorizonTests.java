@@ -132,7 +132,7 @@ class HorizonTests {
     }
 
     @Test
-    void fileOfE3651f1IsNeverSetAside() {
+    void fileOfRelease2IsNeverSetAside() {
         List<Node> nodes = removalDuringADowntime();
         net.run(LONG);
         Map<ByteString, ReplicaEntry> disk = nodes.get(1).disk;
@@ -162,7 +162,7 @@ class HorizonTests {
     }
 
     @Test
-    void nodesThatBothRanWhileApartKeepEverything() {
+    void nodesThatBothRanWhilePartitionedKeepEverything() {
         Node a = start("a");
         Node b = start("b");
         a.put("removed", "v");
@@ -200,7 +200,7 @@ class HorizonTests {
     }
 
     @Test
-    void archivedTombstoneEndsTheEntryOfANodeOfE3651f1() {
+    void archivedTombstoneEndsTheEntryOfANodeOfRelease2() {
         Node a = start("a");
         Node old = start("old");
         old.released = true;

@@ -255,7 +255,7 @@ class HostileReplicaTests {
     }
 
     @Test
-    void onlySoManyNewNeighboursWait() {
+    void queueOfNewNeighboursIsBounded() {
         for (int i = 0; i < 500; i++) {
             handle(new NeighborUp(node("n" + i)));
         }

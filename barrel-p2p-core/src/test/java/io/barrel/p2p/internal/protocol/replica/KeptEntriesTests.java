@@ -66,7 +66,7 @@ class KeptEntriesTests {
     }
 
     @Test
-    void whatComesFromDiskIsNotWrittenAgain() {
+    void restoredEntriesAreNotWrittenAgain() {
         a.put("k", "kept");
         net.stop(a);
 
@@ -86,7 +86,7 @@ class KeptEntriesTests {
 
     /** The loop has other work, too. Until the disk has all entries, it has no lineage on which others would rely. */
     @Test
-    void allIsWrittenAgainInPortionsIfTheDiskIsLost() {
+    void allIsWrittenAgainInBatchesIfTheDiskIsLost() {
         for (int i = 0; i < 5_000; i++) {
             a.put("k" + i, "kept");
         }

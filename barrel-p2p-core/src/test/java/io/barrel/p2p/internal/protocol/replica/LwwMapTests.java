@@ -39,7 +39,7 @@ class LwwMapTests {
     }
 
     @Test
-    void lastWriteStaysEverywhere() {
+    void lastWriteWinsEverywhere() {
         Node a = net.map("a");
         Node b = net.map("b");
         a.put("k", "first");
@@ -55,7 +55,7 @@ class LwwMapTests {
     }
 
     @Test
-    void removingWhatIsNotThereWritesNothing() {
+    void removingAnAbsentKeyWritesNothing() {
         Node a = net.map("a");
         assertThat(a.map.remove(bytes("k"), net.now)).isFalse();
         assertThat(a.outputs).isEmpty();
@@ -81,7 +81,7 @@ class LwwMapTests {
     }
 
     @Test
-    void visitsWhatHasAValue() {
+    void visitsOnlyLiveEntries() {
         Node a = net.map("a");
         a.put("k", "v");
         a.put("l", "w");
@@ -251,7 +251,7 @@ class LwwMapTests {
     }
 
     @Test
-    void whatIsFromTheFutureOnDiskIsReadableAndReachesALaterPeer() {
+    void futureEntryOnDiskIsReadableAndReachesALaterPeer() {
         Node a = net.start("a", Map.of());
         long later = EPOCH + 3_600_000;
         a.handle(new ReplicaInput.Restored(
@@ -286,7 +286,7 @@ class LwwMapTests {
     }
 
     @Property(tries = 40)
-    void nodeThatMissedARemovalDoesNotBringTheKeyBack(Inputs inputs) {
+    void nodeThatMissedARemovalDoesNotResurrectTheKey(Inputs inputs) {
         long seed = inputs.nextLong();
         boolean keep = inputs.nextBoolean();
         int minutesAway = inputs.intBetween(1, 23 * 60);

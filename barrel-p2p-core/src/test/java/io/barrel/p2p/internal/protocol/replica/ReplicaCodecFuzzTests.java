@@ -7,7 +7,7 @@ import java.util.Optional;
 class ReplicaCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.survives(input, ReplicaCodec::decode, ReplicaCodec::encode);
         DecoderContract.survives(
                 input, bytes -> Optional.of(ReplicaCodec.decodeEntries(bytes)), ReplicaCodec::encodeEntries);

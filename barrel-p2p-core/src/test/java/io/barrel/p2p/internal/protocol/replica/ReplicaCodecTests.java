@@ -72,7 +72,7 @@ class ReplicaCodecTests {
     }
 
     @Test
-    void summaryIsSentWithAGapOverAllTimeForE3651f1() throws IOException {
+    void summaryIsSentWithAGapOverAllTimeForRelease2() throws IOException {
         ReplicaSummary state = new ReplicaSummary(-7, 5, 3, 2, true, 11, true);
         ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1), 0, state));
 
@@ -83,7 +83,7 @@ class ReplicaCodecTests {
     }
 
     @Test
-    void numbersOfAStateThatMakeNoSenseProveNothing() {
+    void invalidNumbersInASummaryProveNothing() {
         assertThat(new ReplicaSummary(1, -5, Long.MAX_VALUE, -1, false, -1, false))
                 .isEqualTo(new ReplicaSummary(1, 0, 0, ReplicaSummary.FAR, false, 0, false));
     }
@@ -228,7 +228,7 @@ class ReplicaCodecTests {
     }
 
     @Property(tries = 3_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void damagedBytesAreRefusedOrDecoded(Inputs inputs) {
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<ReplicaMessage> all = messages().toList();
         byte[] damaged =
@@ -243,7 +243,7 @@ class ReplicaCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedEntriesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void damagedEntriesAreRefusedOrDecoded(Inputs inputs) {
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         byte[] damaged = damaged(
                 ReplicaCodec.encodeEntries(List.of(entry("key", 1, "value"), tombstone("t", 2), entry("l", 3, ""))),

@@ -33,7 +33,7 @@ class ReplicaFuzzTests {
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
-    void holdsTheGreatestOfWhatItTookAndNoMore(FuzzedDataProvider data) {
+    void holdsExactlyTheGreatestAcceptedEntries(FuzzedDataProvider data) {
         new ReplicaFuzzTests().play(new FuzzedRandom(data));
     }
 
@@ -119,7 +119,7 @@ class ReplicaFuzzTests {
 
     /** The version of an entry of a map: a timestamp and a node. */
     @FuzzTest
-    void dotThatIsReadIsWrittenTheSame(byte[] input) {
+    void dotRoundTrips(byte[] input) {
         ByteString version = ByteString.copyFrom(input);
         DecoderContract.decoded(() -> LwwVersion.of(version))
                 .ifPresent(dot -> assertThat(dot.toVersion()).isEqualTo(version));

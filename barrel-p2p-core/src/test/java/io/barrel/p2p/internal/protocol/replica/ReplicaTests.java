@@ -63,7 +63,7 @@ class ReplicaTests {
     }
 
     @Test
-    void ofEqualVersionsAValueStaysBeforeATombstoneAndTheGreaterValue() {
+    void ofEqualVersionsAValueBeatsATombstoneAndALesserValue() {
         for (ReplicaEntry loser : List.of(tombstone("k", 1), entry("k", 1, "a"))) {
             Node a = net.bare("a");
             Node b = net.bare("b");
@@ -200,7 +200,7 @@ class ReplicaTests {
     }
 
     @Test
-    void neighbourIsComparedWithOncePerPeriod() {
+    void neighbourIsSyncedWithOncePerPeriod() {
         Node a = net.bare("a");
         Node b = net.bare("b");
         a.handle(new NeighborUp(b.id));
@@ -308,7 +308,7 @@ class ReplicaTests {
     }
 
     @Test
-    void expiredEntriesAreForgottenWithinAMinuteAndNotTakenInAgain() {
+    void expiredEntriesAreForgottenWithinAMinuteAndNotAcceptedAgain() {
         List<String> expired = new ArrayList<>();
         Node a = net.bare(
                 "a",

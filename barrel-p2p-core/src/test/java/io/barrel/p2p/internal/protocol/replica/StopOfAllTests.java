@@ -68,7 +68,7 @@ class StopOfAllTests {
     /** One node is off on Friday, when the others remove things. On Monday each starts two hours after the former. */
     @ParameterizedTest
     @MethodSource("orders")
-    void nothingComesBackAndNothingIsLost(List<String> order) {
+    void nothingIsResurrectedAndNothingIsLost(List<String> order) {
         NAMES.forEach(this::start);
         for (String name : NAMES) {
             put(name, "always of " + name);
@@ -125,7 +125,7 @@ class StopOfAllTests {
 
     /** Two nodes were off when others removed something and forgot it, and they are the first to meet again. */
     @Test
-    void nodesThatWereAwayTogetherBringNothingBack() {
+    void nodesThatWereAwayTogetherResurrectNothing() {
         NAMES.forEach(this::start);
         put("a", "removed");
         put("a", "stays");

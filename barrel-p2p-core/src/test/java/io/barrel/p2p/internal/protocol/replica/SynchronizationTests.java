@@ -176,7 +176,7 @@ class SynchronizationTests {
     }
 
     @Test
-    void isolatedNodeGoesOnWhenItsPeersAreMarkedDead() {
+    void isolatedNodeContinuesWhenItsPeersAreMarkedDead() {
         Node founder = founder(1);
         Node other = net.start("other", Map.of());
         net.run(MOMENT);

@@ -68,7 +68,7 @@ class BatchTests {
     }
 
     @Test
-    void isHandledOnceWhenItComesAgain() {
+    void isHandledOnceWhenItIsRetransmitted() {
         OutboundCall run = a.send(b, "echo", THREE);
         net.run(4);
         net.replace(a, b);
@@ -205,7 +205,7 @@ class BatchTests {
     }
 
     @Test
-    void handlersGetNoMoreThanSoManyMessages() {
+    void unfinishedMessagesOfHandlersAreBounded() {
         b.slow.add("echo");
         for (int i = 0; i < 10; i++) {
             a.send(b, "echo", texts(Batch.MAX_MESSAGES));

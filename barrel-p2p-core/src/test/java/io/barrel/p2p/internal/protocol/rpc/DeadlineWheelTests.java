@@ -34,7 +34,7 @@ class DeadlineWheelTests {
     }
 
     @Test
-    void callBeyondTheWheelGoesRound() {
+    void callBeyondTheWheelWrapsAround() {
         OutboundCall call = call(60_000);
         deadlines.add(call, 0);
         for (long now = 0; now < 60_000; now += DeadlineWheel.TICK_MILLIS) {

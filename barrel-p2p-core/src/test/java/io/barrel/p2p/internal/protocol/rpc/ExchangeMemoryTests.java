@@ -205,7 +205,7 @@ class ExchangeMemoryTests {
 
     /** One that brings more than there is capacity for does not keep its place before the others. */
     @Test
-    void conversationsThatWaitForMemoryTakeTurns() {
+    void conversationsThatWaitForMemoryAreServedRoundRobin() {
         MemoryBudget memory = b.memory.received();
         b.handlers.addAll(List.of("large", "small"));
         b.slow.add("large");
@@ -440,7 +440,7 @@ class ExchangeMemoryTests {
     }
 
     @Test
-    void replyIsForgottenWhenNobodyWaitsAndTheConversationGoesOn() {
+    void replyIsForgottenWhenNobodyWaitsAndTheConversationContinues() {
         OutboundCall late = replyBehindBrokenLink("x".repeat(700_000), 20_000);
         net.run(20_000 + PeerSession.UNREACHABLE_GRACE_MILLIS);
         assertThat(a.outcome(late)).isEqualTo("TIMEOUT");
@@ -483,7 +483,7 @@ class ExchangeMemoryTests {
     }
 
     @Test
-    void memberThatWasMarkedDeadAndGoesOnGetsItsSmallReply() {
+    void memberThatWasMarkedDeadAndContinuesGetsItsSmallReply() {
         b.dead.add(a.id);
         OutboundCall longTimeoutCall = replyBehindBrokenLink("small", 60_000);
         net.run(30_000);
@@ -541,7 +541,7 @@ class ExchangeMemoryTests {
     }
 
     @Test
-    void contentOfAMessageWhoseTimeIsUpIsNotKept() {
+    void contentOfATimedOutMessageIsNotKept() {
         MessagingConfig config = MessagingConfig.builder().queueBytes(1 << 20).build();
         Node c = net.add("c", config);
         net.link(c, b);

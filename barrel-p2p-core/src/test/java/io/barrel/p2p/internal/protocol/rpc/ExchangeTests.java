@@ -83,7 +83,7 @@ class ExchangeTests {
     }
 
     @Test
-    void oneLinkIsOpenedForAllWhoWait() {
+    void oneLinkIsOpenedForAllWaiters() {
         List<OutboundCall> calls = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             calls.add(a.request(b, i % 2 == 0 ? "echo" : "other", "" + i));

@@ -108,7 +108,7 @@ class HostileExchangeTests {
     }
 
     @Test
-    void senderThatIgnoresTheWindowIsCutOff() {
+    void senderThatIgnoresTheWindowIsDisconnected() {
         a.slow.add("echo");
         ByteBuffer large = bytes("x".repeat(400_000));
         for (int number = 1; number <= 3; number++) {

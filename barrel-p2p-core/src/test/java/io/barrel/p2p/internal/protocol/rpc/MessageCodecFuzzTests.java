@@ -6,7 +6,7 @@ import io.barrel.p2p.fuzz.DecoderContract;
 class MessageCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.survives(input, MessageCodec::decode, MessageCodec::encode);
     }
 }

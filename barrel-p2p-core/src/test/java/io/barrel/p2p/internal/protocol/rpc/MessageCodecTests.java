@@ -108,7 +108,7 @@ class MessageCodecTests {
     }
 
     @Test
-    void severalMessagesThatAreCutOffAreRefused() {
+    void truncatedBatchIsRefused() {
         ByteBuffer bytes = MessageCodec.encode(casts(List.of(ByteBuffer.allocate(3))));
         for (int missing = 1; missing <= 5; missing++) {
             ByteBuffer cut = bytes.slice(0, bytes.remaining() - missing);
@@ -200,7 +200,7 @@ class MessageCodecTests {
     }
 
     @Test
-    void boundsAreKept() {
+    void boundsAreEnforced() {
         MessageFrame largest = frame(
                 Kind.CAST, true, "a".repeat(255), 1, null, "", Map.of("k", "v".repeat(4_095)), Messaging.MAX_PAYLOAD);
         assertThat(assertRoundTrips(largest)).isEqualTo(largest);
@@ -229,7 +229,7 @@ class MessageCodecTests {
     }
 
     @Test
-    void cutOffHeaderIsRefused() {
+    void truncatedHeaderIsRefused() {
         ByteBuffer bytes = MessageCodec.encode(frame(Kind.ACK));
         for (int length = 0; length < bytes.remaining() - 3; length++) {
             ByteBuffer cut = bytes.slice(0, length);

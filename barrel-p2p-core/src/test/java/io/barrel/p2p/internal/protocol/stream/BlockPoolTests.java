@@ -10,7 +10,7 @@ class BlockPoolTests {
     private final BlockPool blocks = new BlockPool();
 
     @Test
-    void wholeFramesUseMemoryAgain() {
+    void fullFramesReuseMemory() {
         ByteBuffer first = blocks.acquire(BlockPool.FULL_FRAME_BYTES);
         assertThat(blocks.acquire(BlockPool.FULL_FRAME_BYTES)).isNotSameAs(first);
 

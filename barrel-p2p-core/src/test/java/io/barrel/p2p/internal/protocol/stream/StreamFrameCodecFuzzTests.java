@@ -6,7 +6,7 @@ import io.barrel.p2p.fuzz.DecoderContract;
 class StreamFrameCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(byte[] input) {
+    void decodedValueRoundTrips(byte[] input) {
         DecoderContract.survives(input, StreamFrameCodec::decode, StreamFrameCodec::encode);
     }
 }

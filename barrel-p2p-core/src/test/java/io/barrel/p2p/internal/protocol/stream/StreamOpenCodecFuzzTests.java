@@ -7,7 +7,7 @@ import java.util.Optional;
 class StreamOpenCodecFuzzTests {
 
     @FuzzTest
-    void requestThatDecodesEncodesToTheSame(byte[] input) {
+    void requestRoundTrips(byte[] input) {
         DecoderContract.survives(
                 input,
                 message -> Optional.of(StreamOpenCodec.decode(message)),
@@ -15,7 +15,7 @@ class StreamOpenCodecFuzzTests {
     }
 
     @FuzzTest
-    void replyThatDecodesEncodesToTheSame(byte[] input) {
+    void replyRoundTrips(byte[] input) {
         DecoderContract.survives(
                 input,
                 message -> Optional.of(StreamOpenCodec.decodeReply(message)),

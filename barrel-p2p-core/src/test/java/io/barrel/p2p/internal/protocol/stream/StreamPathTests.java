@@ -24,7 +24,7 @@ class StreamPathTests {
         "36, 200, 100, 4000",
         "12, 5000, 100, 10000"
     })
-    void fullStreamHoldsUpMessagesLittleOnAShortPath(double speed, long roundTrip, long readingDelay, long max) {
+    void fullStreamDelaysMessagesLittleOnAShortPath(double speed, long roundTrip, long readingDelay, long max) {
         ModelledPath path = new ModelledPath(speed, roundTrip, readingDelay);
         path.run(800 * MILLI);
 

@@ -139,7 +139,7 @@ class StreamStateTests {
     }
 
     @Test
-    void whatNobodyReadsAfterTheCloseIsReset() {
+    void unreadDataAfterTheCloseResetsTheStream() {
         a.write(10);
         b.write(10);
         a.state.finish();
@@ -238,7 +238,7 @@ class StreamStateTests {
     }
 
     @Test
-    void whatHasArrivedIsNotSentAgainOverTheNextLink() {
+    void acknowledgedDataIsNotRetransmittedOverTheNextLink() {
         a.write(100_000);
         int before = a.send(Integer.MAX_VALUE);
         a.passTo(b, 1);

@@ -74,7 +74,7 @@ class ClosedPortTests extends RosterFixture {
     }
 
     @Test
-    void linkedNodePingsAndVouchesAsSoonAsItHearsTheMember() {
+    void linkedNodePingsAndVouchesAsSoonAsTheMemberResponds() {
         self.linked.add(X);
         reportPortClosed(A);
         assertThat(self.outputs(RosterOutput.Ping.class)).containsExactly(new RosterOutput.Ping(X));

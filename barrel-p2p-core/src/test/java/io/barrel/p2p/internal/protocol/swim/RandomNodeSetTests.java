@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 class RandomNodeSetTests {
 
     @Property(tries = 200)
-    void holdsWhatASetHolds(Inputs inputs) {
+    void behavesLikeASet(Inputs inputs) {
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         RandomNodeSet set = new RandomNodeSet();
         Set<NodeId> model = new LinkedHashSet<>();

@@ -74,7 +74,7 @@ class RefutationTests extends RosterFixture {
     }
 
     @Test
-    void refutationOfSuspectIsTheEndOfIt() {
+    void refutationOfSuspectEndsIt() {
         know();
         accuse(A);
         self.deliver(X, alive(1));
@@ -184,7 +184,7 @@ class RefutationTests extends RosterFixture {
     }
 
     @Test
-    void vouchGivesBackTheTimeThatTheAccuserTook() {
+    void vouchRestoresTheTimeThatTheAccuserTook() {
         know();
         accuse(A);
         accuse(B);
@@ -206,7 +206,7 @@ class RefutationTests extends RosterFixture {
     }
 
     @Test
-    void suspectObjectsByItsRefutationOnly() {
+    void suspectCannotVouchForItself() {
         know();
         accuse(A);
         vouch(X, A);
@@ -267,7 +267,7 @@ class RefutationTests extends RosterFixture {
     }
 
     @Test
-    void vouchersThatAreMadeUpCannotKeepTheDeadAlive() {
+    void forgedVouchersCannotKeepTheDeadAlive() {
         know();
         for (int i = 0; i < VouchTracker.MAX_PER_SUSPECT; i++) {
             accuse(node("accuser" + i));

@@ -12,13 +12,13 @@ class RosterCodecFuzzTests {
     private static final ByteString KEY = RosterCodec.key(io.barrel.p2p.wire.NodeId.of("x@h"));
 
     @FuzzTest
-    void broadcastThatDecodesEncodesToTheSame(byte[] input) {
+    void broadcastRoundTrips(byte[] input) {
         DecoderContract.survives(input, RosterCodec::decode, RosterCodec::encode);
     }
 
     /** The version is the first bytes, the value the others. */
     @FuzzTest
-    void memberThatDecodesEncodesToTheSame(byte[] input) {
+    void memberRoundTrips(byte[] input) {
         int version = Math.min(RosterCodec.VERSION, input.length);
         ReplicaEntry entry = new ReplicaEntry(
                 KEY,

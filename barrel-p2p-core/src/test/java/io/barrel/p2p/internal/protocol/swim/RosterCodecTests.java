@@ -127,7 +127,7 @@ class RosterCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+    void damagedBytesAreRefusedOrDecoded(Inputs inputs) {
         SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<RosterBroadcast> all = broadcasts().toList();
         ByteBuffer valid = RosterCodec.encode(all.get(random.nextInt(all.size())));

@@ -257,7 +257,7 @@ class RosterLifecycleTests extends RosterFixture {
     }
 
     @Test
-    void theDeadAreDialledNowAndThenUntilTheyAreBack() {
+    void theDeadAreDialledPeriodicallyUntilTheyAreBack() {
         markDead();
         assertThat(self.outputs(RosterOutput.Remember.class))
                 .containsExactly(new RosterOutput.Remember(new Peer(X, alive(0).address())));

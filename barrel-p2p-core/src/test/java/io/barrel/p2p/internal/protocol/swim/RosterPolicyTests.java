@@ -48,7 +48,7 @@ class RosterPolicyTests {
     }
 
     @Test
-    void nobodySpeaksForAnother() {
+    void entryInTheNameOfAnotherIsRefused() {
         refuses(EVIL, alive, Refusal.FORGED);
         refuses(EVIL, RosterNet.left("x", INCARNATION, 0, EPOCH), Refusal.FORGED);
         refuses(EVIL, alive.with(MemberStatus.SUSPECT, EPOCH, node("a"), SuspicionReason.LINK_LOST), Refusal.FORGED);
@@ -86,7 +86,7 @@ class RosterPolicyTests {
     }
 
     @Test
-    void whatIsTooLargeIsRefused() {
+    void oversizedInputIsRefused() {
         refuses(X, metadata("v".repeat(4_096)), Refusal.MALFORMED);
         self.deliver(X, metadata("v".repeat(4_095)));
         assertThat(self.status(X)).isEqualTo(MemberStatus.ALIVE);
@@ -103,7 +103,7 @@ class RosterPolicyTests {
     }
 
     @Test
-    void whatIsNoMemberIsRefused() {
+    void invalidMemberEntryIsRefused() {
         ReplicaEntry good = RosterCodec.encode(alive);
         ByteString value = good.value();
         refuses(X, new ReplicaEntry(ByteString.copyFromUtf8("no name"), good.version(), value), Refusal.MALFORMED);

@@ -70,7 +70,7 @@ class RosterPropertyTests {
 
     /** Seeds that found a member suspected for ever, or two rosters that stayed different. */
     @Test
-    void seedsThatFoundSomething() {
+    void regressionSeedsPass() {
         for (long seed : new long[] {-1660, -1029, -783, 2075, 200535, -5068030812000468708L}) {
             eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(seed);
         }

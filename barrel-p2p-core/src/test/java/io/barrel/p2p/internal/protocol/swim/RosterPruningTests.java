@@ -40,7 +40,7 @@ class RosterPruningTests extends RosterFixture {
     }
 
     @Test
-    void lateNewsOfALeaveCounts() {
+    void lateLeaveUpdateCounts() {
         know();
         net.run(Duration.ofMinutes(15));
 

@@ -43,7 +43,7 @@ class RosterReplicaFuzzTests {
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
-    void runningNodeBelievesInItself(FuzzedDataProvider data) {
+    void runningNodeConsidersItselfAlive(FuzzedDataProvider data) {
         new RosterReplicaFuzzTests().play(new FuzzedRandom(data));
     }
 

@@ -89,7 +89,7 @@ class RosterViewTests {
     }
 
     @Test
-    void outcomeOfWhatIsForgottenIsNotShown() {
+    void outcomeOfAnEvictedSuspicionIsNotShown() {
         view.addSuspicion(suspicion(1));
         view.replaceSuspicion(suspicion(2), suspicion(2).ended(Outcome.CONFIRMED, Instant.EPOCH));
         assertThat(view.suspicions()).containsExactly(suspicion(1));

@@ -59,7 +59,7 @@ class SuspicionTests extends RosterFixture {
     }
 
     @Test
-    void strangerAndTheDeadAreNotAccused() {
+    void unknownAndDeadMembersAreNotAccused() {
         self.lose(X);
         know();
         accuse(A);
@@ -177,7 +177,7 @@ class SuspicionTests extends RosterFixture {
     }
 
     @Test
-    void crowdOfSuspectsDoesNotSaveTheDead() {
+    void manySuspectsDoNotPreventADeath() {
         know();
         accuse(A);
         for (int i = 0; i < 20_000; i++) {
@@ -192,7 +192,7 @@ class SuspicionTests extends RosterFixture {
     }
 
     @Test
-    void accusationOfLongAgoIsDecidedLikeAnother() {
+    void oldAccusationIsDecidedLikeAnother() {
         know();
         long longAgo = EPOCH - Duration.ofHours(25).toMillis();
         self.deliver(A, alive(0).with(MemberStatus.SUSPECT, longAgo, A, SuspicionReason.LINK_LOST));

@@ -125,7 +125,7 @@ class AdmissionControllerTests {
     }
 
     @Test
-    void silentPolicyRefusesWhenItsTimeIsUpAndIsInterrupted() {
+    void silentPolicyRefusesAtItsTimeoutAndIsInterrupted() {
         AtomicBoolean interrupted = new AtomicBoolean();
         CountDownLatch called = new CountDownLatch(1);
         evaluate(candidate -> {
@@ -152,7 +152,7 @@ class AdmissionControllerTests {
     }
 
     @Test
-    void peersBeyondTheQueueAreRefusedAtOnceAndThoseInItWhenTheirTimeIsUp() {
+    void peersBeyondTheQueueAreRefusedAtOnceAndThoseInItAtTheirTimeout() {
         AdmissionPolicy silent = candidate -> {
             try {
                 never.await();

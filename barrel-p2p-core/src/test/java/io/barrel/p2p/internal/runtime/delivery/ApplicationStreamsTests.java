@@ -59,7 +59,7 @@ class ApplicationStreamsTests {
     }
 
     @Test
-    void whatIsWrittenWithoutWaitingCountsUntilTheStreamEnds() {
+    void asynchronousWritesCountUntilTheStreamEnds() {
         long begun = memory.used();
         List<CompletableFuture<Void>> writes = new ArrayList<>(List.of(write(), write()));
         assertThat(memory.used()).as("taken when the stream began").isEqualTo(begun);

@@ -126,7 +126,7 @@ class BroadcastQueueTests {
     }
 
     @Test
-    void broadcastThatCannotBeMadeFailsItsFutureAndHoldsUpNoOther() {
+    void broadcastThatCannotBeMadeFailsItsFutureAndDelaysNoOther() {
         CompletableFuture<Void> failed = publish("defect", 1);
         CompletableFuture<Void> behind = publish("behind", 1);
         run(0);
@@ -153,7 +153,7 @@ class BroadcastQueueTests {
     }
 
     @Test
-    void neighbourThatReadsAgainFreesWhatWaits() {
+    void neighbourThatReadsAgainDrainsTheQueue() {
         congested = true;
         CompletableFuture<Void> waiting = publish("one", 1);
         run(10);
@@ -201,7 +201,7 @@ class BroadcastQueueTests {
     }
 
     @Test
-    void whatWaitsIsBoundedByBytes() {
+    void queueIsBoundedByBytes() {
         congested = true;
         for (int i = 0; i < 16; i++) {
             assertThat(publish("topic", 1 << 20)).isNotDone();
@@ -214,7 +214,7 @@ class BroadcastQueueTests {
     }
 
     @Test
-    void whatWaitsFailsWhenTheNodeStops() {
+    void queuedBroadcastsFailWhenTheNodeStops() {
         congested = true;
         CompletableFuture<Void> waiting = publish("one", 1);
         run(0);

@@ -106,7 +106,7 @@ class CommandQueueTests {
 
     /** Otherwise a job whose end is refused would count as running until the node stops. */
     @Test
-    void whatNobodyRepeatsIsTakenHoweverManyOthersAreInFlight() {
+    void commandWithoutRetryIsAcceptedHoweverManyOthersAreInFlight() {
         for (int i = 0; i < CommandQueue.MAX_PENDING; i++) {
             assertThat(commands.submit(new Write())).isNotDone();
         }
@@ -125,7 +125,7 @@ class CommandQueueTests {
     }
 
     @Test
-    void whatWaitsTakesAQuarterOfTheMemoryAndTheRefusalNamesTheProperty() {
+    void queueTakesAQuarterOfTheMemoryAndTheRefusalNamesTheProperty() {
         List<CompletableFuture<CommandResult>> results =
                 IntStream.range(0, 100).mapToObj(this::put).toList();
 

@@ -46,7 +46,7 @@ class EventDispatcherTests {
     }
 
     @Test
-    void whatFindsTheQueueFullIsDroppedAndCounted() {
+    void eventThatOverflowsTheQueueIsDroppedAndCounted() {
         CountDownLatch stuck = new CountDownLatch(1);
         CountDownLatch entered = new CountDownLatch(1);
         listeners.add(event -> {

@@ -37,7 +37,7 @@ class InitialSyncTrackerTests {
     }
 
     @Test
-    void contactsThatDoNotAnswerHoldUpNobody() {
+    void contactsThatDoNotAnswerDelayNobody() {
         comparison.onDial(100);
         comparison.onDial(1_000);
         comparison.onStateChange(NodeState.JOINING, false, 1_000);

@@ -44,7 +44,7 @@ class NodeNameGeneratorTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "89abcde", "89abcdeg"})
-    void fingerprintThatIsNoneIsRefused(String fingerprint) {
+    void invalidFingerprintIsRefused(String fingerprint) {
         assertThatIllegalArgumentException().isThrownBy(() -> NodeNameGenerator.of("p", fingerprint, "h"));
     }
 }

@@ -15,7 +15,7 @@ class OverlaySendTests {
     private static final NodeId PEER = NodeId.of("peer@test");
 
     @Test
-    void linkEndsIfThereIsNoMemoryForAMessageAndTheNodeGoesOn() {
+    void linkEndsIfThereIsNoMemoryForAMessageAndTheNodeContinues() {
         FakeLink link = FakeLink.to(PEER);
         link.withoutMemory = true;
 

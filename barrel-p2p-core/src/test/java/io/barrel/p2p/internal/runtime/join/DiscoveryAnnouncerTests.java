@@ -49,7 +49,7 @@ class DiscoveryAnnouncerTests {
     }
 
     @Test
-    void fileServerThatDoesNotAnswerHoldsUpTheStartForTwoSeconds() {
+    void fileServerThatDoesNotAnswerDelaysTheStartForTwoSeconds() {
         announcer().start(() -> begun++);
 
         loop.advance(2_000);

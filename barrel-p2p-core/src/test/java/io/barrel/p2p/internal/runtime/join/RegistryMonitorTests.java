@@ -165,7 +165,7 @@ class RegistryMonitorTests {
     }
 
     @Test
-    void outageAndSlowRenewalsOf1538250AreNoProofOfACopy() {
+    void outageAndSlowRenewalsOfRelease3AreNoProofOfACopy() {
         start(OF_RELEASE_3);
         assertThat(isRefusalIgnored()).isFalse();
         pass(100);

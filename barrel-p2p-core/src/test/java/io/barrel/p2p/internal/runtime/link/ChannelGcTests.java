@@ -148,7 +148,7 @@ class ChannelGcTests {
     }
 
     @Test
-    void linkToADeadMemberIsClosedUnlessItWasJustHeard() {
+    void linkToADeadMemberIsClosedUnlessItHadRecentTraffic() {
         FakeLink link = link();
         ChannelGc gc = gc(Duration.ZERO);
         MemberDown dead = new MemberDown(PEER, 1, false, NodeId.of("accuser@test"), SuspicionReason.LINK_LOST);

@@ -75,7 +75,7 @@ class LinkMigrationsTests {
     }
 
     @Test
-    void linkOverOthersIsNotMoved() {
+    void linkOverRelaysIsNotMoved() {
         links.linkUp(FakeLink.over(new Route(List.of(SELF, NodeId.of("relay@test"), PEER))), null);
 
         CompletableFuture<PeerPath> move = migrate();

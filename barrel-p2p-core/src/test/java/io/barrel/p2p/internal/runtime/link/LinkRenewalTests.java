@@ -77,7 +77,7 @@ class LinkRenewalTests {
     }
 
     @Test
-    void oneLinkAfterTheOtherTakesThePlaceOfTheOld() {
+    void oneLinkAfterTheOtherReplacesTheOld() {
         Link old = link(A, true);
         link(B, true);
 

@@ -12,7 +12,7 @@ class ExecutorShutdownTests {
     private final List<String> ran = new ArrayList<>();
 
     @Test
-    void whatDidNotBeginInTimeIsDropped() {
+    void taskThatDidNotBeginInTimeIsDropped() {
         executor.execute(() -> ran.add("task"));
         ExecutorShutdown.close(executor, 1);
 
@@ -22,7 +22,7 @@ class ExecutorShutdownTests {
 
     /** Somebody waits for a future that such a task completes. */
     @Test
-    void whatMustBeFinishedRunsHereIfItDidNotBeginInTime() {
+    void mandatoryTaskRunsHereIfItDidNotBeginInTime() {
         executor.execute(() -> ran.add("one"));
         executor.execute(() -> ran.add("two"));
         ExecutorShutdown.closeAndRunPending(executor, 1);

@@ -72,7 +72,7 @@ class LoopCallQueueTests {
     }
 
     @Test
-    void whatIsInFlightIsBoundedByNumberAndByBytesUntilItIsComplete() {
+    void callsInFlightAreBoundedByCountAndBytes() {
         CompletableFuture<String> large = submit(100);
         failsWith(submit(1), "100 bytes of questions are already in flight");
         CompletableFuture<String> empty = submit(0);
@@ -181,7 +181,7 @@ class LoopCallQueueTests {
     }
 
     @Test
-    void nothingIsKeptOfWhatWasCancelled() {
+    void cancelledCallIsNotRetained() {
         CompletableFuture<String> response = submit(1);
         loop.advance(0);
         response.cancel(false);
@@ -197,7 +197,7 @@ class LoopCallQueueTests {
     }
 
     @Test
-    void detachedRequestGoesOnWithoutItsFuture() {
+    void detachedRequestContinuesWithoutItsFuture() {
         detached = true;
         CompletableFuture<String> response = submit(1);
         loop.advance(0);
@@ -239,7 +239,7 @@ class LoopCallQueueTests {
     }
 
     @Test
-    void loopThatHasEndedFailsWhatComes() {
+    void loopThatHasEndedFailsNewCalls() {
         loop.end();
         CompletableFuture<String> late = submit(1);
         threads.runAll();

@@ -62,7 +62,7 @@ class SuspicionMetricTests {
     }
 
     @Test
-    void whatComesOfASuspicionIsNoOther() {
+    void outcomeOfASuspicionIsNotCountedAsANewOne() {
         statistics.count(new MemberSuspected(MEMBER, 1, ACCUSER, SuspicionReason.PROBE_FAILED));
         statistics.count(new MemberDown(MEMBER, 1, false, ACCUSER, SuspicionReason.PROBE_FAILED));
         statistics.count(new MemberDown(ACCUSER, 1, true, null, null));

@@ -230,7 +230,7 @@ class StoreWriterTests {
     }
 
     @Test
-    void nobodyWaitsForEverIfThereIsNoMemoryToWrite() {
+    void nobodyWaitsForeverIfThereIsNoMemoryToWrite() {
         store.error = new OutOfMemoryError("Java heap space");
         writer.enqueue(keep("a", 1, "one"));
         CompletableFuture<Void> stored = writer.stored(STATE_NAME);
@@ -481,7 +481,7 @@ class StoreWriterTests {
     }
 
     @Test
-    void stopWritesWhatWaits() {
+    void stopFlushesPendingChanges() {
         StoreWriter last = new StoreWriter(
                 store, status, problems, Executors.newSingleThreadExecutor(), loop, requests, inputs::add, MEMORY);
         last.enqueue(keep("a", 1, "one"));

@@ -11,7 +11,7 @@ import io.barrel.p2p.scope.Scope;
 class ClaimCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         ByteString value = ByteString.copyFrom(data.consumeRemainingAsBytes());
         DecoderContract.decoded(() -> ClaimCodec.decode(value)).ifPresent(claim -> {
             assertThat(claim.seats()).isBetween(1, ClaimOptions.MAX_SEATS);

@@ -52,7 +52,7 @@ class EvictionReplicaFuzzTests {
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
-    void whatIsEvictedHereIsTold(FuzzedDataProvider data) {
+    void localEvictionIsReported(FuzzedDataProvider data) {
         new EvictionReplicaFuzzTests().play(new FuzzedRandom(data));
     }
 

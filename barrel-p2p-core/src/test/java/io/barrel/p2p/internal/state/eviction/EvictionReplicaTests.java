@@ -167,14 +167,14 @@ class EvictionReplicaTests {
     }
 
     @Test
-    void legacyKeysOf1538250AreEvicted() {
+    void legacyKeysOfRelease3AreEvicted() {
         ByteString value = ByteString.fromHex("02").concat(ScopeCodec.encode(Scope.NONE));
         ReplicaEntry entry = new OwnedEntry("c/", OTHER, LONG_AGO, wall << 16, value).encode();
         assertThat(received(List.of(entry))).containsExactly(new Eviction("c", EvictionBus.LEGACY_KEYS));
     }
 
     @Test
-    void evictionOfE3651f1MayBeOfAnyLegacyKey() {
+    void evictionOfRelease2MayBeOfAnyLegacyKey() {
         Eviction eviction = new Eviction("c", KeyHash.of("a"));
         for (ByteString value : List.of(ByteString.EMPTY, ByteString.fromHex("01ff"), ByteString.fromHex("7f"))) {
             ReplicaEntry entry = new OwnedEntry(eviction.subject(), OTHER, LONG_AGO, wall << 16, value).encode();
@@ -234,7 +234,7 @@ class EvictionReplicaTests {
     }
 
     @Test
-    void machineThatSleptShowsByEitherClock() {
+    void suspendedHostIsDetectedByEitherClock() {
         StateOutput.Emit emptied = new StateOutput.Emit(new CachesEmptied("paused"));
         handle(new StateInput.Execute(new EvictionCommand.Watch()));
         live(Duration.ofMinutes(10));

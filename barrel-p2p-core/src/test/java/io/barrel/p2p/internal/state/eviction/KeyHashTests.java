@@ -27,7 +27,7 @@ class KeyHashTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/", "a/1", "a/0000000000000000000000000000000g"})
-    void whatIsNoEvictionIsRefused(String subject) {
+    void invalidEvictionIsRefused(String subject) {
         assertThatThrownBy(() -> Eviction.of(subject)).isInstanceOf(MalformedInputException.class);
     }
 }

@@ -11,7 +11,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 class MapEntryCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         ByteString key = ByteString.copyFrom(new FuzzedRandom(data).bytes(300));
         DecoderContract.decoded(() -> MapEntryCodec.key(key))
                 .ifPresent(decoded -> assertThat(MapEntryCodec.encode(decoded)).isEqualTo(key));

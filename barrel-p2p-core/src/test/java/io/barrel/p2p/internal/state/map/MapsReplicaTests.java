@@ -311,7 +311,7 @@ class MapsReplicaTests {
     }
 
     @Test
-    void valueThatReplacedALastingOneIsRememberedLikeARemoval() {
+    void valueThatReplacedAPermanentOneIsRememberedLikeARemoval() {
         one.put("a", "lasting");
         other.receiveFrom(one);
         now++;
@@ -326,7 +326,7 @@ class MapsReplicaTests {
     }
 
     @Test
-    void valueThatIsRenewedHidesTheLastingOneToo() {
+    void valueThatIsRenewedHidesThePermanentOneToo() {
         one.put("a", "lasting");
         other.receiveFrom(one);
         one.put("a", "short", Duration.ofHours(3), false);
@@ -340,7 +340,7 @@ class MapsReplicaTests {
     }
 
     @Test
-    void valueOfAMemberIsThereWhileTheMemberIs() {
+    void ephemeralValueLastsAsLongAsItsMember() {
         one.put("desk", "one", Duration.ZERO, true);
         other.receiveFrom(one);
         assertThat(other.get("desk")).isEqualTo("one");
@@ -360,7 +360,7 @@ class MapsReplicaTests {
     }
 
     @Test
-    void whatTheValueOfAMemberHasReplacedDoesNotComeBackWithANodeThatWasAway() {
+    void valueReplacedByAnEphemeralOneIsNotResurrectedByANodeThatWasAway() {
         one.put("desk", "lasting");
         advance(Duration.ofSeconds(1));
         compare(one, other);

@@ -70,7 +70,7 @@ class ReminderSchedulerFuzzTests {
     private long now;
 
     @FuzzTest
-    void onlyWhoHasTheSeatCallsAHandlerAndOneAtATime(FuzzedDataProvider data) {
+    void onlyTheSeatHolderCallsAHandlerAndOneAtATime(FuzzedDataProvider data) {
         new ReminderSchedulerFuzzTests().play(new FuzzedRandom(data));
     }
 

@@ -191,7 +191,7 @@ class ReminderSchedulerTests {
     }
 
     @Test
-    void seatIsGivenAwayAtOnceThoughAHandlerIsAtWork() {
+    void seatIsHandedOverAtOnceThoughAHandlerIsRunning() {
         have("t");
         schedule("t", "a", Duration.ofSeconds(1));
         advance(Duration.ofSeconds(1));
@@ -242,7 +242,7 @@ class ReminderSchedulerTests {
     }
 
     @Test
-    void topicThatNobodyHandlesIsReportedOnceWhileItHasRemindersToCome() {
+    void topicThatNobodyHandlesIsReportedOnceWhileItHasPendingReminders() {
         schedule("t", "a", Duration.ofDays(1));
         schedule("cancelled", "b", Duration.ofDays(1));
         submit(new ReminderCommand.Cancel("cancelled", "b"));
@@ -300,7 +300,7 @@ class ReminderSchedulerTests {
     }
 
     @Test
-    void noMoreAreTakenThanTheBound() {
+    void remindersAreBounded() {
         JobState state = Reminder.in(Duration.ofDays(1)).state(wall());
         for (int i = 0; i < Reminders.MAX_REMINDERS; i++) {
             submit(new ReminderCommand.Set("t", "r" + i, state));

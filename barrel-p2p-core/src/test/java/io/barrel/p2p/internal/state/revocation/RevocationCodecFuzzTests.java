@@ -13,7 +13,7 @@ import io.barrel.p2p.security.PublicKey;
 class RevocationCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         FuzzedRandom random = new FuzzedRandom(data);
         ByteString key = random.nextBoolean()
                 ? ByteString.copyFrom(new byte[PublicKey.LENGTH]).concat(ByteString.copyFromUtf8("x@h"))

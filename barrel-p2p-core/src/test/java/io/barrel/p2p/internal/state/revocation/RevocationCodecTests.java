@@ -45,7 +45,7 @@ class RevocationCodecTests {
     }
 
     @Test
-    void whatWasEncodedIsDecodedAndStillSigned() {
+    void revocationRoundTripsWithAValidSignature() {
         SignedRevocation revocation = RevocationCodec.decode(VALID);
 
         assertThat(revocation).isEqualTo(signed(ADMIN, THIEF, 1_000, KEY, OTHER_KEY));
@@ -95,7 +95,7 @@ class RevocationCodecTests {
 
     /** The bytes of docs/protocol.md, section 12.2. */
     @Test
-    void whatIsSignedIsAsWritten() {
+    void signedBytesAreAsDocumented() {
         byte[] message = new SignedRevocation(
                         ADMIN.publicKey(), ADMIN_NODE, THIEF, List.of(KEY), "stolen", 258, ByteString.EMPTY)
                 .message(CLUSTER);
@@ -111,7 +111,7 @@ class RevocationCodecTests {
     }
 
     @Test
-    void whatExceedsABoundIsRefused() throws Exception {
+    void revocationBeyondABoundIsRefused() throws Exception {
         assertMalformed(with(null));
         assertMalformed(with(ByteString.copyFrom(new byte[RevocationCodec.MAX_VALUE + 1])));
         assertMalformed(with(ByteString.copyFromUtf8("not a revocation")));
@@ -146,7 +146,7 @@ class RevocationCodecTests {
     }
 
     @Property
-    void bytesFromNowhereAreAMalformedInputAndNothingElse(Inputs inputs) {
+    void randomBytesAreMalformed(Inputs inputs) {
         byte[] key = inputs.bytes();
         byte[] version = inputs.bytes();
         byte[] value = inputs.bytes();

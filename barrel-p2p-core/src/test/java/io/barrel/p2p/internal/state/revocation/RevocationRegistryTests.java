@@ -39,7 +39,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void revocationByARevokerBarsNameAndKeys() {
+    void revocationByARevokerBlocksNameAndKeys() {
         assertThat(registry.add(ofThief(1), false)).isTrue();
 
         assertThat(registry.isNodeRevoked(THIEF)).isTrue();
@@ -51,7 +51,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void revocationByANonRevokerBarsNobody() {
+    void revocationByANonRevokerBlocksNobody() {
         assertThat(registry.add(signed(STRANGER, THIEF, 1, stolen.fingerprint()), false))
                 .isFalse();
 
@@ -62,7 +62,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void whatThisNodeIssuesAlwaysApplies() {
+    void localRevocationAlwaysApplies() {
         IssuedRevocation local = registry.issue(STRANGER, THIEF, List.of(), "stolen", 1);
 
         assertThat(registry.add(local.signed(), true)).isTrue();
@@ -72,7 +72,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void itNeverBarsTheNodeItself() {
+    void itNeverBlocksTheNodeItself() {
         assertThat(registry.add(signed(ADMIN, SELF, 1), false)).isTrue();
 
         assertThat(registry.isNodeRevoked(SELF)).isFalse();
@@ -96,7 +96,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void aNewerRevocationBarsWhomAnOperatorLetIn() {
+    void aNewerRevocationBlocksANodeThatAnOperatorAdmitted() {
         registry.add(ofThief(1), false);
         registry.lift(THIEF, stolen.fingerprint());
 
@@ -107,7 +107,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void pinnedKeyIsFreeWhereverItWasBarredAndOtherNamesStayBarred() {
+    void pinnedKeyIsFreeWhereverItWasBlockedAndOtherNamesStayBlocked() {
         registry.add(ofThief(1), false);
         registry.add(signed(ADMIN, NodeId.of("other@b"), 1, stolen.fingerprint()), false);
 
@@ -132,7 +132,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void aLaterRevocationByThisNodeBarsTheFormerKeysAsWell() {
+    void aLaterRevocationByThisNodeBlocksTheFormerKeysAsWell() {
         registry.add(registry.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5).signed(), true);
 
         SignedRevocation later = registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3)
@@ -161,7 +161,7 @@ class RevocationRegistryTests {
     }
 
     @Test
-    void whatIsFullTakesNoFurtherNode() {
+    void fullRegistryAcceptsNoFurtherNode() {
         RevocationRegistry full = registry();
         SignedRevocation one = ofThief(1);
         List<StoredRevocation> held = IntStream.range(0, Revocations.MAX_REVOCATIONS)

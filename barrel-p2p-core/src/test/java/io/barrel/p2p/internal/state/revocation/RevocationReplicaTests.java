@@ -99,7 +99,7 @@ class RevocationReplicaTests {
     }
 
     @Test
-    void aNewerOneBarsAgainWhomAnOperatorLetIn() {
+    void aNewerOneBlocksAgainANodeThatAnOperatorAdmitted() {
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 1)));
         registry.lift(THIEF, KEY);
 
@@ -138,7 +138,7 @@ class RevocationReplicaTests {
     }
 
     @Test
-    void nonsenseAndTombstonesAreRefused() {
+    void malformedEntriesAndTombstonesAreRefused() {
         ReplicaEntry valid = RevocationCodec.encode(signed(ADMIN, THIEF, 1));
         deliver(valid);
 
@@ -168,7 +168,7 @@ class RevocationReplicaTests {
     }
 
     @Test
-    void whatIsHeldIsNotCheckedAgain() {
+    void knownRevocationIsNotVerifiedAgain() {
         ReplicaEntry right = RevocationCodec.encode(signed(ADMIN, THIEF, 1));
         List<ReplicaEntry> often = Collections.nCopies(SignatureRateLimiter.BURST + 100, right);
 
@@ -179,7 +179,7 @@ class RevocationReplicaTests {
     }
 
     @Test
-    void whatThisNodeIssuesIsBroadcast() {
+    void localRevocationIsBroadcast() {
         replica.handle(
                 new StateInput.Execute(new Revoke(registry.issue(STRANGER, THIEF, List.of(KEY), "stolen", 1))), 0);
 
@@ -191,7 +191,7 @@ class RevocationReplicaTests {
     }
 
     @Test
-    void revocationOfThisNodeIsPublishedButDoesNotBarIt() {
+    void revocationOfThisNodeIsPublishedButDoesNotBlockIt() {
         deliver(RevocationCodec.encode(signed(ADMIN, SELF, 1)));
 
         assertThat(emittedEvents()).containsExactly(new NodeRevoked(SELF, ADMIN_NODE, "stolen"));

@@ -77,7 +77,7 @@ class ScheduleReplicaFuzzTests {
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
-    void onlyWhoHasTheSeatBeginsARunAndOneAtATime(FuzzedDataProvider data) {
+    void onlyTheSeatHolderBeginsARunAndOneAtATime(FuzzedDataProvider data) {
         new ScheduleReplicaFuzzTests().play(new FuzzedRandom(data));
     }
 

@@ -11,7 +11,7 @@ import io.barrel.p2p.scope.Scope;
 class ScopeCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         ByteString value = ByteString.copyFrom(data.consumeRemainingAsBytes());
         Scope scope = DecoderContract.decoded(() -> ScopeCodec.decode(value)).orElse(Scope.NONE);
 

@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 class ServiceCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         FuzzedRandom random = new FuzzedRandom(data);
         ByteString key =
                 random.nextBoolean() ? ByteString.copyFromUtf8("s\0x@h") : ByteString.copyFrom(random.bytes(300));

@@ -63,7 +63,7 @@ class ServiceCodecTests {
     }
 
     @Test
-    void whatIsNoServiceIsRefused() {
+    void invalidServiceEntryIsRefused() {
         ReplicaEntry valid = ServiceEntries.encode(entry("s", Map.of()));
         ByteString value = valid.value();
         refuses(ByteString.copyFromUtf8("no separator"), valid.version(), value);

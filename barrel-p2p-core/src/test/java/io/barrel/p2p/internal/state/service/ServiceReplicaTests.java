@@ -175,7 +175,7 @@ class ServiceReplicaTests {
     }
 
     @Test
-    void whatThisNodeOffersIsNotForgottenHoweverLongTheRosterDoesNotKnowIt() {
+    void localServiceIsNotForgottenHoweverLongTheRosterDoesNotKnowIt() {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
         wall += Duration.ofDays(2).toMillis();
         handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
@@ -210,7 +210,7 @@ class ServiceReplicaTests {
     }
 
     @Test
-    void serviceThisNodeNeverOfferedIsTakenBack() {
+    void serviceThisNodeNeverOfferedIsWithdrawn() {
         receive(SELF, INCARNATION, timestamp(EPOCH + 30_000), true);
         assertThat(submitted())
                 .singleElement()

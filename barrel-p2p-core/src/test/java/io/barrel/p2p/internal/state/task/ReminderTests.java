@@ -50,7 +50,7 @@ class ReminderTests {
     }
 
     @Test
-    void whatIsOutOfBoundsIsRefused() {
+    void valueOutOfBoundsIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Reminder.in(Duration.ZERO).payload(new byte[Reminder.MAX_PAYLOAD + 1]))
                 .withMessageContaining("32768");

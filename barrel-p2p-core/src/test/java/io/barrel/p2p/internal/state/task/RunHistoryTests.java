@@ -26,7 +26,7 @@ class RunHistoryTests {
     }
 
     @Test
-    void runOfAClockThatWasAheadDoesNotStayForEver() {
+    void runOfAClockThatWasAheadDoesNotStayForever() {
         List<JobRun> runs = RunHistory.with(List.of(), run(1_000_000));
         for (int i = 0; i < 20; i++) {
             runs = RunHistory.with(runs, run(i));

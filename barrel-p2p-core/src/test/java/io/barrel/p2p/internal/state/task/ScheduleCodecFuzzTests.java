@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 class ScheduleCodecFuzzTests {
 
     @FuzzTest
-    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         FuzzedRandom random = new FuzzedRandom(data);
         ByteString key = random.nextBoolean() ? ScheduleCodec.key("j") : ByteString.copyFrom(random.bytes(300));
         ByteString version = random.nextBoolean()

@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.base.proto.ScheduleProto.ReminderValue;
 class StateExtrasCodecFuzzTests {
 
     @FuzzTest
-    void whatIsReadIsWrittenToTheSame(FuzzedDataProvider data) {
+    void decodedValueRoundTrips(FuzzedDataProvider data) {
         ReminderValue value = ReminderValue.newBuilder()
                 .setControl(JobControl.newBuilder()
                         .setPaused(data.consumeBoolean())

@@ -59,7 +59,7 @@ class TickPlanTests {
     }
 
     @Test
-    void whatIsTooLateIsLeftOut() {
+    void tickThatIsTooLateIsSkipped() {
         Recurrence hourly = Recurrence.every(Duration.ofHours(1));
         assertThat(TickPlan.of(hourly, SKIP, NOON, NOON + 61 * MINUTE))
                 .extracting(TickPlan::run)

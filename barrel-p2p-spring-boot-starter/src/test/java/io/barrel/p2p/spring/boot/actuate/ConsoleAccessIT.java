@@ -82,7 +82,7 @@ class ConsoleAccessIT extends InBrowserTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void buttonsAreThereForWhoMayUseThem(WebApplicationType type) {
+    void buttonsAreShownOnlyToAuthorizedUsers(WebApplicationType type) {
         try (NodeApplication application = start(
                 "roles-" + type,
                 type,

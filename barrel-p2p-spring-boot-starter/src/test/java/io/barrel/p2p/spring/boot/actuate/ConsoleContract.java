@@ -86,7 +86,7 @@ abstract class ConsoleContract {
                 "text/html;q=0.5, application/json",
                 "application/*, text/html;q=0.1"
             })
-    void whoeverDoesNotPreferHtmlGetsJson(String accept) throws Exception {
+    void clientThatDoesNotPreferHtmlGetsJson(String accept) throws Exception {
         HttpResponse<String> summary = get(context(), "/actuator/p2p", accept);
 
         assertThat(contentType(summary)).contains("json");
@@ -99,7 +99,7 @@ abstract class ConsoleContract {
 
     @ParameterizedTest
     @MethodSource("files")
-    void fileIsServedAsWhatItIs(String name) throws Exception {
+    void fileIsServedWithItsContentType(String name) throws Exception {
         String accept = name.endsWith(".css") ? "text/css,*/*;q=0.1" : "*/*";
         HttpResponse<String> file = get(context(), "/actuator/p2p/console/" + name, accept);
 

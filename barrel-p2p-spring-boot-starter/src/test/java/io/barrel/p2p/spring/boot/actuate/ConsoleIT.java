@@ -281,7 +281,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void whatOthersCallThemselvesIsTextAndNothingElse() {
+    void textFromOtherNodesIsEscaped() {
         awaitPage(() -> assertThat(page().panel("events")).contains("orders@two offers the service " + MARKUP));
         assertNoMarkup();
         page().show("members");
@@ -322,7 +322,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void leaderResignsWhenTheQuestionIsAnsweredWithYes() {
+    void leaderResignsAfterConfirmation() {
         page().show("leaders");
         awaitPage(() -> assertThat(page().rows("leaders", LEADERS))
                 .contains(
@@ -575,7 +575,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void openStreamsAndHowFarTheyAreAreShown() {
+    void openStreamsAndTheirProgressAreShown() {
         NodeApplication second = applications.get(1);
         second.node().streams().accept(MARKUP, StreamHandler.asynchronous(stream -> {}));
         PeerStream stream = first().node()
@@ -597,7 +597,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void identityIsRotatedWhenTheQuestionIsAnsweredWithYes() {
+    void identityIsRotatedAfterConfirmation() {
         String before = first().info().fingerprint();
 
         page().show("security");
@@ -618,7 +618,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void refusalOfTheNodeIsReportedInItsOwnWords() {
+    void refusalOfTheNodeIsReportedVerbatim() {
         page().show("security");
         page().ask("Roll back certificate");
         page().confirm();
@@ -659,7 +659,7 @@ class ConsoleIT extends InBrowserTest {
 
     @Test
     @Tag("pre-release")
-    void everybodyCanUseEachViewOnAPhoneToo() {
+    void eachViewIsAccessibleOnAPhoneToo() {
         page().openTables();
         for (String view : ConsolePage.VIEWS) {
             page().show(view);

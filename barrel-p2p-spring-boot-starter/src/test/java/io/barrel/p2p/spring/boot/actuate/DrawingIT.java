@@ -76,7 +76,7 @@ class DrawingIT extends InBrowserTest {
         "40, 360, 3, 12",
         "300, 1280, 6, 60"
     })
-    void longNamesAreNeitherCutOffNorAboveAnything(int nodes, int width, int namesOfPeers, int namesOfAll) {
+    void longNamesAreNeitherClippedNorOverlapping(int nodes, int width, int namesOfPeers, int namesOfAll) {
         cluster().is(names(nodes));
         browser().size(width, 900, 1);
         for (String theme : List.of("light", "dark")) {

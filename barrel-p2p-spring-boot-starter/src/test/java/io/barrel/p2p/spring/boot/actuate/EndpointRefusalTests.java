@@ -45,7 +45,7 @@ class EndpointRefusalTests {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void requestIsCarriedOutAsMeantOrRefused(WebApplicationType type) {
+    void requestIsExecutedAsIntendedOrRefused(WebApplicationType type) {
         try (NodeApplication application = NodeApplication.start(
                 type,
                 List.of(Csrf.class),

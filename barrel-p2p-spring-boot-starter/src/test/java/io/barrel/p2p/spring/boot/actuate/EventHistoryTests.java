@@ -59,7 +59,7 @@ class EventHistoryTests {
     }
 
     @Test
-    void eventOfAnyTypeIsShownInItsOwnWords() {
+    void eventOfAnyTypeIsShownWithItsDescription() {
         mock.publish(new PeerDown(NODE, DownReason.GRACEFUL));
         mock.publish(new Tide("high"));
 

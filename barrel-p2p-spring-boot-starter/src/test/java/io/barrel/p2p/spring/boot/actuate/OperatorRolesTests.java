@@ -44,7 +44,7 @@ class OperatorRolesTests {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void onlyUsersWithTheRoleMayOperateAndAreToldSo(WebApplicationType type) throws Exception {
+    void onlyUsersWithTheRoleMayOperateAndTheEndpointReportsIt(WebApplicationType type) throws Exception {
         try (ConfigurableApplicationContext application =
                 start(type, "--management.endpoint.p2p.roles=OPERATOR,ADMIN")) {
             assertThat(send(application, "GET", "", "VIEWER").body()).contains("\"access\":\"read_only\"");
@@ -64,7 +64,7 @@ class OperatorRolesTests {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void everybodyMayWhatTheEndpointAllowsWhereNoRoleIsNamed(WebApplicationType type) throws Exception {
+    void endpointAccessAloneDecidesWhereNoRoleIsNamed(WebApplicationType type) throws Exception {
         try (ConfigurableApplicationContext application = start(type)) {
             assertThat(send(application, "GET", "", "").body()).contains("\"access\":\"unrestricted\"");
             assertThat(send(application, "POST", "/rotate/identity", "").statusCode())

@@ -94,7 +94,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "*/*", "application/json"})
-    void summaryIsJsonForWhoeverAsks(String accept) {
+    void summaryIsJsonForAnyClient(String accept) {
         HttpResponse<String> response = send("GET", "", null, accept);
 
         assertThat(response.statusCode()).isEqualTo(200);
@@ -116,7 +116,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "*/*", "application/json"})
-    void sectionIsJsonForWhoeverAsks(String accept) {
+    void sectionIsJsonForAnyClient(String accept) {
         assertJson(send("GET", "/views", null, accept), VIEWS);
     }
 
@@ -264,7 +264,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     }
 
     @Test
-    void reminderIsCancelledOrComesAtOnce() {
+    void reminderIsCancelledOrFiredNow() {
         unrestricted = true;
 
         assertJson(post("/reminders/trial-ends", "{\"reminder\": \"alice\", \"change\": \"cancel\"}"), """
@@ -298,7 +298,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     }
 
     @Test
-    void aRotationIsTakenBack() {
+    void rotationIsRolledBack() {
         unrestricted = true;
 
         assertThat(post("/rotate/rollback-identity", null).body()).contains("\"fingerprint\":\"0cafe\"");
@@ -345,7 +345,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     }
 
     @Test
-    void anOperatorHasTheNodeLetAnotherOneLead() {
+    void operatorMakesTheLeaderResign() {
         unrestricted = true;
 
         assertJson(post("/leaders/rollup", null), ROLLUP);

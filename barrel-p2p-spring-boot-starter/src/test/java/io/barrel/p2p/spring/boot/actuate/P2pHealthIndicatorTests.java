@@ -82,7 +82,7 @@ class P2pHealthIndicatorTests {
 
     @ParameterizedTest
     @CsvSource({"JOINING, 0, UP", "JOINING, 2, UP", "ALONE, 2, UP", "JOINED, 2, UP", "JOINED, 3, OUT_OF_SERVICE"})
-    void peerThatLeftInOrderCountsTowardsTheMinimum(NodeState state, int minimumPeers, String status) {
+    void peerThatLeftGracefullyCountsTowardsTheMinimum(NodeState state, int minimumPeers, String status) {
         MockNode mock = MockNode.in(state);
         mock.departedPeers = 1;
 

@@ -59,7 +59,7 @@ class TopologyCollectorTests {
     }
 
     @Test
-    void surveyEndsWithoutThoseWhoNeverAnswer() {
+    void collectionEndsWithoutSilentMembers() {
         members(40);
         given(mock.node.neighbours(any(), any())).willReturn(new CompletableFuture<>());
 

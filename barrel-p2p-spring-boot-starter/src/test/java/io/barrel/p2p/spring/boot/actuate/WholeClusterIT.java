@@ -105,7 +105,7 @@ class WholeClusterIT extends InBrowserTest {
     }
 
     @Test
-    void memberThatDiesIsSuspectedThenDeadAndHistoryReportsWhoseWordThatIs() {
+    void memberThatDiesIsSuspectedThenDeadAndHistoryReportsTheAccuser() {
         TestNode victim = others().node(4);
         others().crash(victim);
         page().show("members");
@@ -150,7 +150,7 @@ class WholeClusterIT extends InBrowserTest {
     }
 
     @Test
-    void namesAreNeitherCutOffNorAboveEachOther() {
+    void namesAreNeitherClippedNorOverlapping() {
         for (int width : List.of(Browser.DESKTOP, Browser.PHONE)) {
             browser().size(width, 900, 1);
             awaitPage(() -> assertThat(browser().strings(OVERLAPS))
@@ -179,7 +179,7 @@ class WholeClusterIT extends InBrowserTest {
             """;
 
     @Test
-    void everybodyCanUseItOnAPhoneToo() {
+    void pageIsAccessibleOnAPhoneToo() {
         page().openTables();
         page().assertAccessible();
         page().assertFitsPhone();

@@ -49,7 +49,7 @@ class BesideOthersTests {
 
     @ParameterizedTest
     @CsvSource({"true,SERVLET", "false,NONE"})
-    void beansOfAChildHearAndServe(boolean configured, WebApplicationType web) {
+    void beansOfAChildListenAndServe(boolean configured, WebApplicationType web) {
         try (NodeApplication other =
                         NodeApplication.start(WebApplicationType.NONE, List.of(), directory.resolve("other"));
                 ConfigurableApplicationContext parent = new SpringApplicationBuilder(Parent.class)

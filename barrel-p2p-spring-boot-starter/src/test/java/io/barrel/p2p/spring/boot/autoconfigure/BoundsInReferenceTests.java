@@ -59,7 +59,7 @@ class BoundsInReferenceTests {
 
     @ParameterizedTest
     @MethodSource("bounds")
-    void valueIsTakenAtTheBoundAndRefusedBeyond(Bound bound) {
+    void valueIsAcceptedAtTheBoundAndRefusedBeyond(Bound bound) {
         assertThat(refused(bound.property(), bound.value())).isNotEqualTo(bound.property());
         assertThat(refused(bound.property(), bound.beyond())).isEqualTo(bound.property());
     }

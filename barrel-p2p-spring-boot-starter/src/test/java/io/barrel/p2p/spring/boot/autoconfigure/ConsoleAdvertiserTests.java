@@ -40,12 +40,12 @@ class ConsoleAdvertiserTests {
 
     @ParameterizedTest
     @CsvSource({"server.port=0", "server.address=127.0.0.1", "management.server.port=-1"})
-    void nothingIsSaidOfAConsoleThatOthersCannotFindOrCall(String property) {
+    void unreachableConsoleIsNotAdvertised(String property) {
         assertThat(metadata(property)).isEqualTo(Map.of("region", "eu"));
     }
 
     @Test
-    void metadataThatFillTheirRoomStayAsTheyAre() {
+    void metadataAtItsSizeLimitIsUnchanged() {
         assertThat(metadata("barrel.p2p.metadata.note=" + "x".repeat(4080))).containsOnlyKeys("region", "note");
     }
 

@@ -55,7 +55,7 @@ class P2pAutoConfigurationTests {
             .withBean(BarrelP2p.class, () -> mock.node);
 
     @Test
-    void partsOfTheNodeAreBeans() {
+    void capabilitiesOfTheNodeAreBeans() {
         runner.run(context -> {
             assertThat(context).hasSingleBean(BarrelP2pConfig.class);
             assertThat(context.getBean(Membership.class)).isSameAs(mock.membership);
@@ -71,7 +71,7 @@ class P2pAutoConfigurationTests {
     }
 
     @Test
-    void nothingIsThereWhenDisabled() {
+    void noBeansAreDefinedWhenDisabled() {
         runner.withPropertyValues("barrel.p2p.enabled=false", "management.endpoints.web.exposure.include=*")
                 .withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .run(context -> {
@@ -148,7 +148,7 @@ class P2pAutoConfigurationTests {
     }
 
     @Test
-    void customizersHaveTheLastWord() {
+    void customizersTakePrecedence() {
         runner.withPropertyValues("barrel.p2p.cluster-name=blue", "barrel.p2p.listen-port=9100")
                 .withBean(BarrelP2pCustomizer.class, () -> builder -> builder.clusterName("green"))
                 .run(context -> {

@@ -117,7 +117,7 @@ class P2pCloudAutoConfigurationTests {
     }
 
     @Test
-    void withoutReactorThereIsTheWaitingClientOnly() {
+    void withoutReactorThereIsTheBlockingClientOnly() {
         runner.withClassLoader(new FilteredClassLoader("reactor", "org.springframework.web.reactive"))
                 .run(context -> assertThat(context)
                         .hasSingleBean(P2pDiscoveryClient.class)

@@ -87,7 +87,7 @@ class P2pEventPublicationTests {
     }
 
     @Test
-    void listenersOfOtherEventsThrowAsEver() {
+    void listenersOfOtherEventsThrowAsUsual() {
         runner.withBean(ThrowingOnText.class)
                 .run(context -> assertThatIllegalStateException()
                         .isThrownBy(() -> context.publishEvent("text"))

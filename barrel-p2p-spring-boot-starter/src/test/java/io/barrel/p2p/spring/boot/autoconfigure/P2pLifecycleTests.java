@@ -145,7 +145,7 @@ class P2pLifecycleTests {
     }
 
     @Test
-    void whatOnlyThisNodeDoesEndsBeforeItLeaves() {
+    void singletonWorkEndsBeforeItLeaves() {
         CompletableFuture<Void> underWay = new CompletableFuture<>();
         CompletableFuture<Void> retiring = new CompletableFuture<>();
         work = underWay;

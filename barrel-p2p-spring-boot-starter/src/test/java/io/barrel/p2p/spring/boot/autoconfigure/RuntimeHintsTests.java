@@ -112,7 +112,7 @@ class RuntimeHintsTests {
                 "actuate.MembersDescriptor$Member",
                 "actuate.EventsDescriptor$Event"
             })
-    void whatTheEndpointAnswersCanBeWrittenAsJson(String name) throws ReflectiveOperationException {
+    void endpointResponsesCanBeWrittenAsJson(String name) throws ReflectiveOperationException {
         Class<?> descriptor = Class.forName("io.barrel.p2p.spring.boot." + name);
         assertHint(RuntimeHintsPredicates.reflection()
                 .onMethodInvocation(descriptor.getRecordComponents()[0].getAccessor()));

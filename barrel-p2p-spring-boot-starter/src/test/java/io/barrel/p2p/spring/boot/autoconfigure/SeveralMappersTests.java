@@ -64,7 +64,7 @@ class SeveralMappersTests {
 
     @ParameterizedTest
     @MethodSource("needy")
-    void whatNeedsOneOfTwoMappersNamesBothAndTheWayOut(Class<?> needy, String who) {
+    void beanThatNeedsOneOfTwoMappersNamesBothAndTheFix(Class<?> needy, String who) {
         runner.withUserConfiguration(Two.class)
                 .withBean("needy", needy)
                 .run(context -> assertThat(context)
@@ -102,14 +102,14 @@ class SeveralMappersTests {
     }
 
     @Test
-    void mappersOfOtherFormsDoNotCount() {
+    void mappersOfOtherFormatsDoNotCount() {
         runner.withBean("yaml", ObjectMapper.class, ObjectMapper::new)
                 .withBean("needy", Listener.class)
                 .run(context -> assertThat(context).hasNotFailed().hasSingleBean(P2pTemplate.class));
     }
 
     @Test
-    void whatNeedsOneOfTwoConvertersNamesBoth() {
+    void beanThatNeedsOneOfTwoConvertersNamesBoth() {
         PayloadConverter converter = (payload, type) -> Map.of();
         runner.withBean("first", PayloadConverter.class, () -> converter)
                 .withBean("second", PayloadConverter.class, () -> converter)

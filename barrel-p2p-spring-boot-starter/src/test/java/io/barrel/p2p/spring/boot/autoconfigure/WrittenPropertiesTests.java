@@ -90,7 +90,7 @@ class WrittenPropertiesTests {
     }
 
     @Test
-    void whatIsKnownIsNotWarnedOf(CapturedOutput output) {
+    void knownPropertyIsNotWarnedOf(CapturedOutput output) {
         configured(runner.withPropertyValues(
                         "barrel.p2p.auth.trustMode=strict",
                         "barrel.p2p.contact-nodes[0]=a:9100",
@@ -138,7 +138,7 @@ class WrittenPropertiesTests {
     }
 
     @Test
-    void numberOfMillisecondsIsTaken(CapturedOutput output) {
+    void numberOfMillisecondsIsAccepted(CapturedOutput output) {
         assertThat(configured("barrel.p2p.link.idle-timeout=1200").link().idleTimeout())
                 .hasMillis(1_200);
         assertThat(output).doesNotContain("s for seconds");
@@ -226,7 +226,7 @@ class WrittenPropertiesTests {
     }
 
     @Test
-    void blanksAroundAValueAreNotMeant() {
+    void blanksAroundAValueAreIgnored() {
         BarrelP2pConfig config = configured(
                 "barrel.p2p.node-name=orders@host1\u00A0",
                 "barrel.p2p.advertise-address=\uFEFF10.0.0.7:9100 ",

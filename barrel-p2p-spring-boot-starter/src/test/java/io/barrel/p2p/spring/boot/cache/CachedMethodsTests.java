@@ -75,7 +75,7 @@ class CachedMethodsTests {
     }
 
     @Test
-    void methodsMayAnswerLater() {
+    void methodsMayBeAsynchronous() {
         assertThat(here.later("apple")).isCompletedWithValue("1.20");
         assertThat(here.mono("apple").block()).isEqualTo("1.20");
         database.put("apple", "1.30");

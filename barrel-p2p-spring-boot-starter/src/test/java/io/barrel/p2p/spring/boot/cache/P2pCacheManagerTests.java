@@ -286,7 +286,7 @@ class P2pCacheManagerTests {
     }
 
     @Test
-    void valueIsLoadedOnceForAllWhoWantIt() {
+    void valueIsLoadedOnceForAllCallers() {
         CountDownLatch asked = new CountDownLatch(1);
         AtomicInteger loads = new AtomicInteger();
         CompletableFuture<String> second = new CompletableFuture<>();
@@ -306,7 +306,7 @@ class P2pCacheManagerTests {
     }
 
     @Test
-    void whoAsksAfterAnEvictionDoesNotGetTheValueOfBefore() {
+    void callerAfterAnEvictionGetsNoStaleValue() {
         String first = here().get("apple", () -> {
             there().evict("apple");
             CompletableFuture<String> second = CompletableFuture.supplyAsync(() -> here().get("apple", () -> "new"));

@@ -221,7 +221,7 @@ class LostCallsIT {
 
     @Test
     @Order(5)
-    void killedInstanceFailsOnlyWhatItHadAndMayNotBeRepeated() {
+    void killedInstanceFailsOnlyItsNonIdempotentCallsInFlight() {
         ApplicationProcess called = called();
         called.close();
         shops.remove(called);

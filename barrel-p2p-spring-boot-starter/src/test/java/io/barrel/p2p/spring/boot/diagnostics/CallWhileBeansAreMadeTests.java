@@ -50,7 +50,7 @@ class CallWhileBeansAreMadeTests {
         "io.barrel.p2p.spring.boot.diagnostics.CallWhileBeansAreMadeTests$AllMade, The application calls",
         "io.barrel.p2p.spring.boot.diagnostics.CallWhileBeansAreMadeTests$Phased, Phased': it calls"
     })
-    void callOfABeanThatIsMadeButTooEarlyIsExplainedToo(
+    void callOfABeanThatIsCreatedButTooEarlyIsExplainedToo(
             Class<?> bean, String caller, @TempDir Path data, CapturedOutput output) {
         assertThatException().isThrownBy(() -> NodeApplication.start(WebApplicationType.NONE, List.of(bean), data));
 

@@ -77,7 +77,7 @@ class NodeIsOffTests {
     }
 
     @Test
-    void bothWaysOutStartTheApplication(CapturedOutput output) {
+    void bothFixesStartTheApplication(CapturedOutput output) {
         try (ConfigurableApplicationContext context = application(Careful.class).run(OFF)) {
             assertThat(context.getBean("number")).isEqualTo(0);
             assertThat(context.containsBean("orders")).isFalse();

@@ -33,7 +33,7 @@ class AdmissionPolicyTests {
     }
 
     @Test
-    void peersOfTheRegionAreTakenAndOthersAreRejectedAtBothEnds(@TempDir Path directory) throws IOException {
+    void peersOfTheRegionAreAdmittedAndOthersAreRejectedAtBothEnds(@TempDir Path directory) throws IOException {
         try (NodeApplication judge =
                         run(directory.resolve("judge"), List.of(RegionPolicy.class, RoomPolicy.class), property());
                 NodeApplication same = run(directory.resolve("same"), List.of(), property(), to(judge));

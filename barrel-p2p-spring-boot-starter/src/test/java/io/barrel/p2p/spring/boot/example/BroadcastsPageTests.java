@@ -38,7 +38,7 @@ class BroadcastsPageTests {
     }
 
     @Test
-    void priceSetOnOneNodeIsOnAllAndWhoLeavesIsSeenToLeave(@TempDir Path directory, CapturedOutput output) {
+    void priceSetOnOneNodeIsOnAllAndALeaveIsReported(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication one = run(directory.resolve("one"))) {
             PriceBoard board = one.context.getBean(PriceBoard.class);
             String leaver;

@@ -43,7 +43,7 @@ class DiscoveryPageTests {
     }
 
     @Test
-    void configurationWithoutSpringIsTaken() {
+    void configurationWithoutSpringIsAccepted() {
         BarrelP2pConfig config = BarrelP2pConfig.builder()
                 .contactNodes(List.of("orders@host-1:9100", "10.0.0.7:9100", "dns:orders.internal:9100"))
                 .discovery(List.of(

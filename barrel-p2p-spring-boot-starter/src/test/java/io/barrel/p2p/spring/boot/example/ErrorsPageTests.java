@@ -27,7 +27,7 @@ class ErrorsPageTests {
     }
 
     @Test
-    void wordsAreThoseOfTheCode() {
+    void reasonCodesMatchTheCode() {
         assertWords("Why an authentication fails", AuthFailure.values(), AuthFailure::word);
         assertWords("Why a peer is down", DownReason.values(), DownReason::word);
         assertWords("Why a member is suspected", SuspicionReason.values(), SuspicionReason::word);

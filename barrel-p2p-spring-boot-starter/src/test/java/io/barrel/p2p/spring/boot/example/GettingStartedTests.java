@@ -42,7 +42,7 @@ class GettingStartedTests {
     }
 
     @Test
-    void twoRunsFindEachOtherAndTellOfIt(@TempDir Path directory, CapturedOutput output)
+    void twoRunsFindEachOtherAndReportIt(@TempDir Path directory, CapturedOutput output)
             throws IOException, InterruptedException {
         List<String> commands = Page.of(PAGE).commands();
         try (NodeApplication one = run(directory, commands.get(2))) {

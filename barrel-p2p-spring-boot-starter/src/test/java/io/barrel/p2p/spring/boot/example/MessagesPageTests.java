@@ -54,7 +54,7 @@ class MessagesPageTests {
     }
 
     @Test
-    void senderOfWhatCannotBeReadIsToldSo(@TempDir Path directory) {
+    void senderOfAnUnreadablePayloadGetsAnError(@TempDir Path directory) {
         try (NodeApplication one = run(directory.resolve("one"))) {
             Messaging messaging = one.context.getBean(Messaging.class);
 

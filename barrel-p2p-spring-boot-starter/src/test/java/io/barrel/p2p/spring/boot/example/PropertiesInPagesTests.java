@@ -51,7 +51,7 @@ class PropertiesInPagesTests {
     }
 
     @Test
-    void valuesInPagesAreTaken() throws IOException {
+    void valuesInPagesAreAccepted() throws IOException {
         for (PropertySource<?> block : blocks()) {
             Binder binder = new Binder(ConfigurationPropertySources.from(block));
             for (Class<?> type : NodeAutoConfigurations.properties()) {

@@ -25,7 +25,7 @@ class RemindersPageTests {
     }
 
     @Test
-    void reminderComesAfterARestart(@TempDir Path directory) {
+    void reminderFiresAfterARestart(@TempDir Path directory) {
         try (NodeApplication first = run(directory)) {
             assertThat(first.context
                             .getBean(Trials.class)

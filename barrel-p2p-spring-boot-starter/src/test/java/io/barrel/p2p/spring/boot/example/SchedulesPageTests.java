@@ -29,7 +29,7 @@ class SchedulesPageTests {
     }
 
     @Test
-    void eachRunTakesPlaceOnOneNodeAndGoesOnWithoutIt(@TempDir Path directory) {
+    void eachRunTakesPlaceOnOneNodeAndContinuesWithoutIt(@TempDir Path directory) {
         try (NodeApplication one = run(directory.resolve("one"));
                 NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             Schedules schedules = other.context.getBean(Schedules.class);

@@ -152,7 +152,7 @@ abstract class JdbcFenceContract {
     }
 
     @Test
-    void whoLeadsNoMoreDoesNotBegin() {
+    void formerLeaderDoesNotBegin() {
         Leadership lost = leadership(LATER);
         willThrow(new LeadershipLostException("rollup", LossReason.PAUSED))
                 .given(lost)
@@ -178,7 +178,7 @@ abstract class JdbcFenceContract {
     }
 
     @Test
-    void tableThatIgnoresCaseStillTellsNodesApart() throws IOException {
+    void tableThatIgnoresCaseStillDistinguishesNodes() throws IOException {
         jdbc.execute("drop table p2p_fence");
         caseInsensitiveTable().forEach(jdbc::execute);
         Fence upper = new Fence(7, NodeId.of("A@test"));
@@ -195,7 +195,7 @@ abstract class JdbcFenceContract {
     }
 
     @Test
-    void tableThatTheFenceCreatesTellsNamesApart() {
+    void tableThatTheFenceCreatesDistinguishesNames() {
         fence.run(LATER, "rollup", writing("lower"));
         fence.run(FORMER, "Rollup", writing("upper"));
 
@@ -281,7 +281,7 @@ abstract class JdbcFenceContract {
     }
 
     @Test
-    void savepointTakesBackFenceAndWorkTogether() {
+    void savepointRollsBackFenceAndWorkTogether() {
         fence.run(FORMER, "rollup", writing("one"));
 
         transaction().executeWithoutResult(outer -> {

@@ -104,7 +104,7 @@ class JdbcFenceH2Tests extends JdbcFenceContract {
 
     /** As after a leader that wrote and died before any node knew of it. */
     @Test
-    void leaderThatIsRefusedLeadsAgainWithAFenceThatIsTaken(@TempDir Path directory) {
+    void leaderThatIsRefusedLeadsAgainWithAnAcceptedFence(@TempDir Path directory) {
         JdbcFence fence = new JdbcFence(dataSource, new JdbcTransactionManager(dataSource));
         try (BarrelP2p node = BarrelP2p.create(BarrelP2pConfig.builder()
                 .bindAddress("127.0.0.1")

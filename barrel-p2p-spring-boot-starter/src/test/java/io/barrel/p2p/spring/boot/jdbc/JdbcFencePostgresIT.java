@@ -142,7 +142,7 @@ class JdbcFencePostgresIT extends JdbcFenceContract {
     }
 
     @Test
-    void databaseEndsTheTransactionOfALeaderThatStandsStill() {
+    void databaseEndsTheTransactionOfAPausedLeader() {
         JdbcFence fence = new JdbcFence(dataSource, new JdbcTransactionManager(dataSource));
         NodeId node = NodeId.of("one@test");
 

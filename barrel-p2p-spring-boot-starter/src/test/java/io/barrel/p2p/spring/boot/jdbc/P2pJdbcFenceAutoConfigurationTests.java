@@ -61,7 +61,7 @@ class P2pJdbcFenceAutoConfigurationTests {
     }
 
     @Test
-    void tableIsThereForWhoUsesTheFenceAlone() {
+    void tableIsCreatedOnlyIfTheFenceIsUsed() {
         with(memory()).run(context -> {
             DataSource dataSource = context.getBean(DataSource.class);
             assertThat(tables(dataSource)).isEmpty();

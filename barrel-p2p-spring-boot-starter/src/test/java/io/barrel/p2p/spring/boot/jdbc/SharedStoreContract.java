@@ -86,7 +86,7 @@ abstract class SharedStoreContract {
     }
 
     @Test
-    void greaterVersionStaysAsUnsignedBytes() {
+    void greaterVersionWinsAsUnsignedBytes() {
         write(row("a", 0x7f, "old"), row("b", 0x80, "new"), row("c", 1, "first"));
         write(row("a", 0x80, null), row("b", 0x7f, "old"), row("c", 1, "second"), row("d", 1, ""));
 

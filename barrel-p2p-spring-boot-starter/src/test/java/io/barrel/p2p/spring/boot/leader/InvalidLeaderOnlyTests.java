@@ -87,7 +87,7 @@ class InvalidLeaderOnlyTests {
     }
 
     @Test
-    void beanThatIsMadeTooEarlyToHaveAProxyStopsTheStart() {
+    void beanThatIsCreatedTooEarlyToHaveAProxyStopsTheStart() {
         ApplicationContextRunner early = runner.withInitializer(
                 context -> context.addBeanFactoryPostProcessor(beans -> beans.getBean("broken")));
         early.withBean("broken", Fine.class).run(context -> {

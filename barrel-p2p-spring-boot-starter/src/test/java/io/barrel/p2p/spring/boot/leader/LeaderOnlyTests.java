@@ -106,7 +106,7 @@ class LeaderOnlyTests {
 
     /** No transaction where it does not run, and the leadership on the thread of @Async. */
     @Test
-    void worksTogetherWithWhatElseSpringDoesWithMethods() {
+    void worksTogetherWithOtherSpringAdvice() {
         runner.withUserConfiguration(Everything.class).withBean(Combined.class).run(context -> {
             Combined combined = context.getBean(Combined.class);
             context.publishEvent("nobody");

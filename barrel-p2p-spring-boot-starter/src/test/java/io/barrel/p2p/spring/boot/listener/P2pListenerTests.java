@@ -43,7 +43,7 @@ class P2pListenerTests {
             .withBean(BarrelP2p.class, () -> mock.node);
 
     @Test
-    void parametersAreMadeOfTheBroadcast() {
+    void parametersAreResolvedFromTheBroadcast() {
         runner.withBean(Forms.class).run(context -> {
             mock.broadcast("forms", "größer".getBytes(UTF_8));
 
@@ -153,7 +153,7 @@ class P2pListenerTests {
     }
 
     @Test
-    void lazyBeanIsMadeByItsFirstBroadcast() {
+    void lazyBeanIsCreatedByItsFirstBroadcast() {
         runner.withBean("lazy", Failing.class, Failing::new, definition -> definition.setLazyInit(true))
                 .run(context -> {
                     assertThat(context.getBeanFactory().containsSingleton("lazy"))
@@ -165,7 +165,7 @@ class P2pListenerTests {
     }
 
     @Test
-    void prototypeIsMadeForEachBroadcast() {
+    void prototypeIsCreatedForEachBroadcast() {
         List<Failing> made = new ArrayList<>();
         Supplier<Failing> maker = () -> {
             made.add(new Failing());
@@ -181,7 +181,7 @@ class P2pListenerTests {
     }
 
     @Test
-    void beanThatCannotBeMadeIsLoggedAndHarmsNothing(CapturedOutput output) {
+    void beanThatCannotBeCreatedIsLoggedAndHarmsNothing(CapturedOutput output) {
         Supplier<Failing> maker = () -> {
             throw new IllegalStateException("no database");
         };

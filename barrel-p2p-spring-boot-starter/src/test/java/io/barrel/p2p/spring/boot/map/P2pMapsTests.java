@@ -212,7 +212,7 @@ class P2pMapsTests {
     }
 
     @Test
-    void textStaysTextAmongObjectsAlsoForE3651f1() {
+    void textStaysTextAmongObjectsAlsoForRelease2() {
         ReplicatedMap<String, Object> settings = maps.map("settings", String.class, Object.class);
         for (String text : TEXTS) {
             done(settings.put("k", text));
@@ -225,7 +225,7 @@ class P2pMapsTests {
     }
 
     @Test
-    void valuesOfE3651f1AmongObjectsReadAsBeforeOrAsText() {
+    void valuesOfRelease2AmongObjectsReadAsBeforeOrAsText() {
         done(raw("old").putAll(Map.of("a", "12345", "b", "{\"a\":1}", "c", "\"q\"", "d", "dark", "e", "{cut")));
         assertThat(maps.map("old", String.class, Object.class).snapshot())
                 .isEqualTo(Map.of("a", 12345, "b", Map.of("a", 1), "c", "q", "d", "dark"));

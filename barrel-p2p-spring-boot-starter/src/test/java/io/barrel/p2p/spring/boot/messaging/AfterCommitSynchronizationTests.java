@@ -81,7 +81,7 @@ class AfterCommitSynchronizationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("ways")
-    void whoHearsOfACommittedValueReadsIt(String name, BiFunction<P2pTemplate, Object, CompletionStage<Void>> way) {
+    void receiverOfACommittedValueReadsIt(String name, BiFunction<P2pTemplate, Object, CompletionStage<Void>> way) {
         CompletionStage<Void> stage = transaction.execute(status -> {
             ledger.write("tea", 7);
             template.publish("prices", "too early");
@@ -125,7 +125,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void commitOfWhichNothingIsKnownSendsNothing() {
+    void commitWithAnUnknownResultSendsNothing() {
         ledger.fail();
         List<CompletionStage<Void>> stages = new ArrayList<>();
 
@@ -137,7 +137,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void payloadIsWhatItWasAtTheCall() {
+    void payloadIsSerializedAtTheCall() {
         byte[] payload = "tea".getBytes(UTF_8);
         StringBuilder text = new StringBuilder("milk");
         transaction.executeWithoutResult(status -> {
@@ -151,7 +151,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void whatCannotBeSentIsRefusedAtTheCall() {
+    void invalidMessageIsRefusedAtTheCall() {
         transaction.executeWithoutResult(status -> {
             assertThatIllegalArgumentException().isThrownBy(() -> template.publishAfterCommit("", "tea"));
             assertThatIllegalArgumentException()
@@ -212,7 +212,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void whatWasRolledBackToASavepointIsNotSent() {
+    void messageRolledBackToASavepointIsNotSent() {
         Consumer<String> publish = payload -> template.publishAfterCommit("prices", payload);
         TransactionTemplate nested = with(TransactionDefinition.PROPAGATION_NESTED);
         transaction.executeWithoutResult(outer -> {
@@ -229,7 +229,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void whatFollowsACommitMaySendToo() {
+    void afterCommitCallbackMaySendToo() {
         transaction.executeWithoutResult(status -> {
             ledger.write("tea", 7);
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -95,7 +95,7 @@ class InvalidHandlerTests {
 
     /** Else requests would come in one form and replies go in another. */
     @Test
-    void applicationThatReadsAFormOfItsOwnMustWriteItToo() {
+    void applicationThatReadsACustomFormatMustWriteItToo() {
         runner.withBean(PayloadConverter.class, () -> (payload, type) -> Map.of())
                 .withBean("typed", Typed.class)
                 .run(context -> {

@@ -53,7 +53,7 @@ class P2pHandlerTests {
         "both,   größer and größer",
         "none,   nothing taken"
     })
-    void parametersAreMadeOfTheMessage(String address, String reply) {
+    void parametersAreResolvedFromTheMessage(String address, String reply) {
         runner.withBean(Forms.class)
                 .run(context -> assertThat(text(mock.request(address, "größer".getBytes(UTF_8))))
                         .isEqualTo(reply));

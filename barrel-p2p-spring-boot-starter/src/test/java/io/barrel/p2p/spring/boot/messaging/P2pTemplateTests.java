@@ -215,7 +215,7 @@ class P2pTemplateTests {
     }
 
     @Test
-    void templateBacksOffAndNeedsWhatReadsAndWrites() {
+    void templateBacksOffAndNeedsAConverterAndAWriter() {
         P2pTemplate own = new P2pTemplate(
                 mock.gossip,
                 mock.messaging,

@@ -30,7 +30,7 @@ class ScatterGatherTests {
     }
 
     @Test
-    void onlySoManyAreAskedAtOnceAndAllInTheEnd() {
+    void allAreAskedWithBoundedConcurrency() {
         List<NodeId> members = members(ScatterGather.MAX_IN_FLIGHT + 10);
         CompletableFuture<List<MemberReply<String>>> replies =
                 new ScatterGather<>("stock", members, TIMEOUT, this::ask).start();
@@ -47,7 +47,7 @@ class ScatterGatherTests {
     }
 
     @Test
-    void thousandsThatFailAtOnceDoNotUseUpTheStack() {
+    void thousandsThatFailAtOnceDoNotOverflowTheStack() {
         RuntimeException down = new IllegalStateException("down");
 
         assertThat(new ScatterGather<String>("stock", members(50_000), TIMEOUT, (node, timeout) -> {
@@ -60,7 +60,7 @@ class ScatterGatherTests {
     }
 
     @Test
-    void memberWhoseTurnComesTooLateIsNotAsked() {
+    void memberIsNotAskedAfterTheDeadline() {
         assertThat(new ScatterGather<>("stock", members(1), Duration.ofNanos(1), this::ask)
                         .start()
                         .join())

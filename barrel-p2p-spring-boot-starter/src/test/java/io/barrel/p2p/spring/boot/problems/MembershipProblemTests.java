@@ -112,7 +112,7 @@ class MembershipProblemTests extends ProblemRows {
     }
 
     @Row(ProblemCode.UPDATES_REFUSED)
-    void peerHasLessRoom() {
+    void peerHasLessCapacity() {
         Instance a = cluster.start("a");
         Instance b = cluster.add("b")
                 .beans(context ->

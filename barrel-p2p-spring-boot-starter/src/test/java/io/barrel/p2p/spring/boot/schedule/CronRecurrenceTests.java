@@ -40,7 +40,7 @@ class CronRecurrenceTests {
         "@hourly,       2026-10-24T23:30:00Z, 2026-10-25T00:00:00Z 2026-10-25T01:00:00Z",
         "@daily,        2026-10-24T23:30:00Z, 2026-10-25T23:00:00Z 2026-10-26T23:00:00Z"
     })
-    void clocksThatAreSetLoseNoRunAndDoubleNone(String expression, Instant after, String expected) {
+    void daylightSavingChangesLoseAndDuplicateNoRun(String expression, Instant after, String expected) {
         CronRecurrence recurrence = new CronRecurrence(expression, ZoneId.of("Europe/Berlin"));
 
         Instant first = Objects.requireNonNull(recurrence.after(after));
@@ -94,7 +94,7 @@ class CronRecurrenceTests {
     }
 
     @Test
-    void expressionThatIsNeverHasNoTime() {
+    void expressionThatNeverMatchesHasNoTime() {
         assertThat(new CronRecurrence("0 0 2 30 2 *", ZoneId.of("UTC")).after(FROM))
                 .isNull();
         assertThat(new CronRecurrence("0 0 * 30 2 *", ZoneId.of("UTC")).after(FROM))

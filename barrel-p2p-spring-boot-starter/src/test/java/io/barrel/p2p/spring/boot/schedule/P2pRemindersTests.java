@@ -36,7 +36,7 @@ class P2pRemindersTests {
             null);
 
     @Test
-    void bufferCanBeUsedAgain() {
+    void bufferCanBeReused() {
         given(reminders.schedule(any(), any(), any())).willReturn(CompletableFuture.completedStage(null));
         ByteBuffer payload = ByteBuffer.wrap(new byte[] {1, 2});
         Reminder tomorrow = Reminder.in(Duration.ofDays(1));

@@ -21,7 +21,7 @@ class ReminderContributorTests {
     }
 
     @Test
-    void operatorCancelsOnesThatThereAreAndIsShownWhatIsWrongWithOthers(@TempDir Path data) {
+    void operatorCancelsExistingOnesAndIsShownWhatIsWrongWithOthers(@TempDir Path data) {
         try (NodeApplication node = NodeApplication.start(data, "management.endpoint.p2p.access=unrestricted")) {
             Reminders reminders = node.node().reminders();
             assertThat(reminders

@@ -47,7 +47,7 @@ class ReminderListenerTests {
     }
 
     @Test
-    void methodGetsWhatTheReminderIsAbout(@TempDir Path data) {
+    void methodGetsThePayload(@TempDir Path data) {
         try (NodeApplication node = NodeApplication.start(
                 WebApplicationType.SERVLET,
                 List.of(Trials.class),

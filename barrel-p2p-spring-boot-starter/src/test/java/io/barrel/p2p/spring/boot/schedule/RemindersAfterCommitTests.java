@@ -165,7 +165,7 @@ class RemindersAfterCommitTests {
     }
 
     @Test
-    void payloadIsWhatItWasAtTheCall() {
+    void payloadIsSerializedAtTheCall() {
         byte[] bytes = "tea".getBytes(UTF_8);
         StringBuilder text = new StringBuilder("milk");
         transaction.executeWithoutResult(status -> {

@@ -37,7 +37,7 @@ class CallEnvelopeTests {
                 "NaN",
                 "{a:'b'}"
             })
-    void argumentsComeAsTheyWereWritten(String argument) throws PayloadException {
+    void argumentsRoundTrip(String argument) throws PayloadException {
         assertThat(arguments("{\"method\":\"put\",\"arguments\":[" + argument + "," + argument + "]}"))
                 .containsExactly(argument, argument);
         assertThat(arguments(
@@ -73,7 +73,7 @@ class CallEnvelopeTests {
                 "{\"method\":\"put\",\"arguments\":[]} 7",
                 "{\"method\":\"put\",\"arguments\":[]} {"
             })
-    void whatIsNoCallIsRefused(String payload) {
+    void malformedCallIsRefused(String payload) {
         assertThatThrownBy(() -> CallEnvelope.read(UTF_8.encode(payload)))
                 .isInstanceOf(PayloadException.class)
                 .hasMessageStartingWith("not a call");

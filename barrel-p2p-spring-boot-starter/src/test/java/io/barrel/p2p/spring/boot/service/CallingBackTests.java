@@ -89,7 +89,7 @@ class CallingBackTests {
     }
 
     @Test
-    void handlerIsAskedBackWhileItAnswers() {
+    void handlerIsCalledBackWhileItAnswers() {
         assertThat(ping.context.getBean(P2pTemplate.class).request(pong.name(), "rally", 9, Integer.class))
                 .succeedsWithin(AWAIT_TIMEOUT)
                 .isEqualTo(9);
@@ -108,7 +108,7 @@ class CallingBackTests {
     }
 
     @Test
-    void callsWithoutEndFailWithASentence() {
+    void endlessRecursionFailsWithAClearMessage() {
         assertThatExceptionOfType(RemoteErrorException.class)
                 .isThrownBy(() -> rally(ping, "pong").play(Way.WAITING, Integer.MAX_VALUE))
                 .withMessageContaining("their requests form a cycle")

@@ -143,7 +143,7 @@ class DeclaredExceptionTests {
 
     @ParameterizedTest
     @EnumSource(names = {"NOTHING_FITS", "WRITES_NO_JSON", "UNDECLARED"})
-    void anotherExceptionIsToldByItsName(Failure failure) {
+    void undeclaredExceptionIsReportedByItsClassName(Failure failure) {
         assertThatThrownBy(() -> shop.sell(failure))
                 .isInstanceOfSatisfying(
                         RemoteErrorException.class,
@@ -152,7 +152,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void exceptionOfJavaIsItselfOrTheDeclaredOneAboveIt() {
+    void jdkExceptionIsItselfOrItsDeclaredSuperclass() {
         assertThatThrownBy(() -> shop.sell(Failure.OF_JAVA))
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessage("no paper");
@@ -175,7 +175,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void whoDeclaresAnythingGetsTheGeneralOne() {
+    void methodThatDeclaresAnyExceptionGetsARemoteError() {
         assertThatThrownBy(() -> shop.doAnything())
                 .isInstanceOfSatisfying(
                         RemoteErrorException.class,
@@ -184,7 +184,7 @@ class DeclaredExceptionTests {
 
     /** Has the same methods, and knows one exception less. */
     @Test
-    void whoDoesNotDeclareItGetsTheGeneralOne() {
+    void methodThatDoesNotDeclareItGetsARemoteError() {
         Kiosk kiosk = calling.context.getBean(P2pClients.class).client(Kiosk.class, "shop");
 
         assertThatThrownBy(() -> kiosk.sell(Failure.MESSAGE)).isInstanceOf(RemoteErrorException.class);
@@ -213,7 +213,7 @@ class DeclaredExceptionTests {
 
     @ParameterizedTest
     @ValueSource(classes = {NotFoundException.class, UnlikeNamesException.class})
-    void whatCannotBeMadeIsLoggedOnce(Class<?> type, CapturedOutput output) throws NoSuchMethodException {
+    void exceptionThatCannotBeCreatedIsLoggedOnce(Class<?> type, CapturedOutput output) throws NoSuchMethodException {
         String payload =
                 "{\"types\":[\"%s\"],\"message\":\"x\",\"properties\":{\"items\":[]}}".formatted(type.getName());
         DeclaredExceptions exceptions = exceptions();
@@ -225,7 +225,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void exceptionOfANewerReleaseIsTheOneAboveItThatIsKnown() throws NoSuchMethodException {
+    void exceptionOfANewerReleaseIsItsKnownSuperclass() throws NoSuchMethodException {
         assertThat(read("""
                         {"types":["shop.LostException","%s"],"new":[1],"message":"x","properties":{"item":"tea","by":{"a":1}}}
                         """.formatted(SoldOutException.class.getName())))
@@ -249,7 +249,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void whatCannotBeWrittenIsLoggedOnce(CapturedOutput output) throws NoSuchMethodException {
+    void exceptionThatCannotBeSerializedIsLoggedOnce(CapturedOutput output) throws NoSuchMethodException {
         DeclaredExceptions exceptions = exceptions(Shop.class, Shop.class.getMethod("sell", Failure.class));
         Throwable failure = Failure.WRITES_NO_JSON.exception();
 
@@ -260,7 +260,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void exceptionOfAGenericInterfaceIsTheOneThatATypeSays() throws NoSuchMethodException {
+    void exceptionOfAGenericInterfaceFollowsTheTypeArgument() throws NoSuchMethodException {
         Method find = Find.class.getMethod("find", String.class);
         String payload = "{\"types\":[\"%s\"],\"message\":\"x\"}".formatted(ClosedException.class.getName());
 
@@ -285,7 +285,7 @@ class DeclaredExceptionTests {
                 "{\"types\":[7],\"properties\":[]}",
                 "{\"types\":[\"$SoldOutException\"],\"properties\":{\"left\":\"few\",\"item\":[]}}"
             })
-    void whatIsNoExceptionLeavesTheGeneralOne(String payload) throws NoSuchMethodException {
+    void malformedExceptionStaysARemoteError(String payload) throws NoSuchMethodException {
         String type = SoldOutException.class.getName();
         assertThat(read(payload.replace("$SoldOutException", type))).isInstanceOf(RemoteErrorException.class);
     }

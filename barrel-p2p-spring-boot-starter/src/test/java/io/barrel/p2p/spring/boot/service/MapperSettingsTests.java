@@ -192,7 +192,7 @@ class MapperSettingsTests {
     }
 
     @Test
-    void payloadsFollowTheMapperAndWhatIsAroundThemDoesNot() throws PayloadException {
+    void payloadsFollowTheMapperAndTheEnvelopeDoesNot() throws PayloadException {
         JsonMapper mapper = JsonMapper.builder()
                 .propertyNamingStrategy(PropertyNamingStrategies.UPPER_SNAKE_CASE)
                 .changeDefaultPropertyInclusion(

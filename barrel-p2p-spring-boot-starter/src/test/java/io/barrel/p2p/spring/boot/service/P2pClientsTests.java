@@ -149,7 +149,7 @@ class P2pClientsTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void methodThatReturnsNothingIsSentAndForgotten(boolean arrives) {
+    void voidMethodIsFireAndForget(boolean arrives) {
         given(services.cast(any(), any()))
                 .willReturn(
                         arrives
@@ -187,7 +187,7 @@ class P2pClientsTests {
     }
 
     @Test
-    void methodsThatAreMarkedMayBeRepeated() {
+    void idempotentMethodsMayBeRetried() {
         InstanceChoice choice = InstanceChoice.roundRobin();
         Answer<CompletionStage<ByteBuffer>> seven = call -> CompletableFuture.completedStage(UTF_8.encode("7"));
         given(services.callRepeatable(any(), any(), any(), any())).willAnswer(seven);

@@ -109,7 +109,7 @@ class TwoNodesServiceTests {
     }
 
     @Test
-    void methodThatIsNotThereIsARemoteErrorThatReportsWhatThereIs() {
+    void unknownMethodIsARemoteErrorThatListsTheKnownOnes() {
         Other other = calling.context.getBean(P2pClients.class).client(Other.class, "shop");
 
         assertThatExceptionOfType(RemoteErrorException.class)

@@ -91,7 +91,7 @@ class P2pLockProviderTests {
     }
 
     @Test
-    void lockMayLastForEver() {
+    void lockMayLastForever() {
         Duration forEver = ChronoUnit.FOREVER.getDuration();
         SimpleLock lock = cluster.take(a, forEver, ZERO);
         cluster.assertLocked(b);
@@ -214,7 +214,7 @@ class P2pLockProviderTests {
     }
 
     @Test
-    void requestThatIsTakenBackLeavesNoLockBehind() {
+    void withdrawnRequestLeavesNoLockBehind() {
         cluster.decider(0);
         cluster.assertFree(b);
         Lease lease = b.p2p().locks().acquire(JOB, LONG, LONG, null);

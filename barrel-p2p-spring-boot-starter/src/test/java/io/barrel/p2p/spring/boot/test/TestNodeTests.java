@@ -48,7 +48,7 @@ class TestNodeTests {
     private static final Path DATA = Path.of("target/of-the-application");
 
     @Test
-    void nodeIsNeitherWhereTheApplicationIsNorMeetsWhomItMeets(CapturedOutput output) {
+    void nodeIsIsolatedFromThatOfTheApplication(CapturedOutput output) {
         in(Plain.class, context -> {
             BarrelP2pConfig config = context.getBean(BarrelP2pConfig.class);
             assertThat(config.contactNodes()).isEmpty();

@@ -88,7 +88,7 @@ class AotIT {
     }
 
     @Test
-    void customizerMadeAtBuildTimeTakesWhatIsSaidAtStart() {
+    void customizerMadeAtBuildTimeUsesRuntimeProperties() {
         assertThat(member.metadata()).containsExactlyEntriesOf(Map.of("label", "started"));
     }
 

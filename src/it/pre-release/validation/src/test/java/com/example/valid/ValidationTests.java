@@ -75,7 +75,7 @@ class ValidationTests {
     }
 
     @Test
-    void listenerSkipsWhatIsNotValid(CapturedOutput output) {
+    void listenerSkipsInvalidInput(CapturedOutput output) {
         template.publish("orders", BAD);
         template.publish("orders", GOOD);
 

@@ -89,7 +89,7 @@ class WebAnnouncerTests {
     }
 
     @Test
-    void serverGoesOnForAWhileAlsoIfTheApplicationRefusedTrafficBeforeItsStop() {
+    void serverContinuesForAWhileAlsoIfTheApplicationRefusedTrafficBeforeItsStop() {
         given(mock.roster.count(MemberStatus.ALIVE)).willReturn(2);
         WebAnnouncer announcer = announcer(NO_PATHS, Map.of(), AWHILE);
         announcer.onApplicationEvent(new Initialized(8080, context));
@@ -299,7 +299,7 @@ class WebAnnouncerTests {
     }
 
     @Test
-    void endpointIsWithdrawnAtOnceAndTheServerGoesOnForAWhile() {
+    void endpointIsWithdrawnAtOnceAndTheServerContinuesForAWhile() {
         given(mock.roster.count(MemberStatus.ALIVE)).willReturn(2);
         WebAnnouncer announcer = announcer(NO_PATHS, Map.of(), AWHILE);
         announcer.onApplicationEvent(new Initialized(8080, context));

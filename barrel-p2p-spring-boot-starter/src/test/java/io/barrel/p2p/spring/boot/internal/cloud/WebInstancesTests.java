@@ -46,7 +46,7 @@ class WebInstancesTests {
     }
 
     @Test
-    void addressOfSixteenBytesStandsInBrackets() {
+    void ipv6AddressIsBracketed() {
         announced(Map.of("host", "fd00::1", "port", "80"));
 
         assertThat(instances.of("orders")).singleElement().satisfies(instance -> {
@@ -120,7 +120,7 @@ class WebInstancesTests {
     }
 
     @Test
-    void caseOfANameDoesNotCount() {
+    void namesAreCaseInsensitive() {
         given(registry.services()).willReturn(Set.of("web:Orders", "web:orders", "web:till", "ORDERS"));
         given(registry.lookup("web:orders")).willReturn(List.of(instance("web:orders", "10.0.0.2")));
         given(registry.lookup("web:Orders")).willReturn(List.of(instance("web:Orders", "10.0.0.3")));

@@ -32,7 +32,7 @@ class ConsoleAddressesTests {
         "https://ops.example/orders/p2p, https://ops.example/orders/p2p",
         "http://[2001:db8::7]:81/p2p, http://[2001:db8::7]:81/p2p"
     })
-    void metadataTellsWhereTheConsoleIs(String advertised, String address) {
+    void metadataGivesTheConsoleAddress(String advertised, String address) {
         assertThat(of(MemberStatus.ALIVE, "10.0.0.2", advertised, null)).isEqualTo(address);
     }
 
@@ -53,7 +53,7 @@ class ConsoleAddressesTests {
                 "ftp://host/",
                 "/actuator/p2p"
             })
-    void whatIsNoPlainAddressIsNone(String advertised) {
+    void anythingButAPlainAddressIsIgnored(String advertised) {
         assertThat(of(MemberStatus.ALIVE, "10.0.0.2", advertised, null)).isNull();
     }
 

@@ -73,7 +73,7 @@ abstract class JdbcDiscoveryContract {
     }
 
     @Test
-    void clustersAndNamesThatDifferInCaseAreApart() throws IOException {
+    void clustersAndNamesThatDifferInCaseAreDistinct() throws IOException {
         new JdbcDiscovery(new Database(pool, () -> "Shop"), settings(() -> false)).announce(peer("other"));
         started("A");
 

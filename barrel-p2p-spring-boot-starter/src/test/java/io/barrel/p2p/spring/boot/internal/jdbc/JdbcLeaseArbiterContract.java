@@ -224,7 +224,7 @@ abstract class JdbcLeaseArbiterContract {
     }
 
     @Test
-    void lockedRowDoesNotHoldUpOtherLeases() throws SQLException {
+    void lockedRowDoesNotDelayOtherLeases() throws SQLException {
         JdbcLeaseArbiter arbiter = arbiter(database, Duration.ofSeconds(9));
         LeaseRequest other = new LeaseRequest("job:invoices", ORDERS, "b", LONG);
         done(arbiter.acquire(request("a"), 1));

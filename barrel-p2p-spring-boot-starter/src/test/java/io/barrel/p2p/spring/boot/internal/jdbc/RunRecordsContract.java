@@ -81,7 +81,7 @@ abstract class RunRecordsContract {
     }
 
     @Test
-    void occurrencesWithTheSameIdAreApart() {
+    void occurrencesWithTheSameIdAreDistinct() {
         assertThat(run(records, Occurrence.of("a/b/c", NOON))).isTrue();
         assertThat(run(records, repeating("a/b", "c", ""))).isTrue();
         assertThat(run(records, repeating("a", "b/c", ""))).isTrue();
@@ -126,7 +126,7 @@ abstract class RunRecordsContract {
     }
 
     @Test
-    void jobsOfScopesAreApartAndTopicsAreNot() {
+    void jobsOfScopesAreDistinctAndTopicsAreNot() {
         assertThat(run(in(Scope.of("orders", "orders")), TICK)).isTrue();
         assertThat(run(in(Scope.of("orders", "tenant")), TICK)).isTrue();
         assertThat(run(in(Scope.of("billing", "tenant")), TICK)).isFalse();
@@ -172,7 +172,7 @@ abstract class RunRecordsContract {
     }
 
     @Test
-    void secondRunFailsIfTheFirstStaysOpenButOtherScopesAndPruningGoOn() {
+    void secondRunFailsIfTheFirstStaysOpenButOtherScopesAndPruningContinue() {
         Scope scope = Scope.of("orders", "a");
         RunRecords impatient = new RunRecords(database, scope, new RunTable(database, DAY, Duration.ofSeconds(1)));
         run(new RunRecords(database, scope, DAY.negated()), repeating("t", "expired", ""));

@@ -102,7 +102,7 @@ class ReplicatedStateDetectorTests {
     }
 
     @Test
-    void otherPartsOfTheNodeDoNotCount() {
+    void otherCapabilitiesOfTheNodeDoNotCount() {
         assertNeeded(runner.withUserConfiguration(WithNeither.class), false);
     }
 

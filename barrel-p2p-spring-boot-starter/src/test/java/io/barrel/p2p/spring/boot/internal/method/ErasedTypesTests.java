@@ -52,7 +52,7 @@ class ErasedTypesTests {
     }
 
     @Test
-    void whatHasNoSubtypesIsWrittenAsEver() {
+    void typeWithoutSubtypesIsWrittenAsUsual() {
         assertThat(UTF_8.decode(converter.write(new Numbered<>(1, new Item("tea")), Numbered.class))
                         .toString())
                 .isEqualTo("{\"number\":1,\"body\":{\"name\":\"tea\"}}");

@@ -49,7 +49,7 @@ class GrownPayloadTests {
     }
 
     @Test
-    void whatIsMissingIsNothing() {
+    void missingFieldGetsItsDefault() {
         assertThat(read("{}", Grown.class)).isEqualTo(new Grown(0, 0, false, '\0', null, Optional.empty(), null, null));
         assertThat(read("{\"pieces\":null,\"price\":null,\"sold\":null,\"shelf\":null}", Grown.class))
                 .isEqualTo(read("{}", Grown.class));
@@ -205,7 +205,7 @@ class GrownPayloadTests {
 
     @ParameterizedTest
     @MethodSource("refused")
-    void whatNothingCanStandForIsRefusedWithTheReason(String json, Class<?> type, String reason) {
+    void valueWithoutAFallbackIsRefusedWithTheReason(String json, Class<?> type, String reason) {
         ByteBuffer payload = UTF_8.encode(json);
 
         assertThatThrownBy(() -> converter.convert(payload, type))

@@ -189,7 +189,7 @@ class MethodKindsTests {
     }
 
     @Test
-    void lazyFactoryBeansAreNotMadeForTheirAnnotations() {
+    void lazyFactoryBeansAreNotCreatedForTheirAnnotations() {
         runner.withBean(LazyInitializationBeanFactoryPostProcessor.class)
                 .withBean("made", Factory.class)
                 .run(context -> {
@@ -199,7 +199,7 @@ class MethodKindsTests {
     }
 
     @Test
-    void beanThatIsNullIsPassedOver() {
+    void beanThatIsNullIsSkipped() {
         runner.withUserConfiguration(WithNull.class).run(context -> {
             assertThat(context).hasNotFailed();
             assertThat(mock.subscribers).isEmpty();
@@ -258,7 +258,7 @@ class MethodKindsTests {
 
     @ParameterizedTest
     @ValueSource(classes = {TakingAMono.class, TakingAStage.class})
-    void parameterThatNoPayloadIsStopsTheStart(Class<?> bean) {
+    void parameterThatCannotBeAPayloadStopsTheStart(Class<?> bean) {
         assertThatStartFails(
                 runner.withBean("broken", bean), ", which a payload cannot be converted to", "Take the value itself");
     }
