@@ -47,13 +47,13 @@ class NamedRegressionTests {
     void nodePausedForHalfAMinuteIsDownOnceAndBackOnceAndNobodyElseFlaps() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = cluster(seed);
-            int neighbors = cluster.views(5).active().size();
+            int neighbours = cluster.views(5).active().size();
 
             cluster.pause(node(5)).settle(Duration.ofSeconds(30));
-            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(neighbors);
+            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(neighbours);
 
             cluster.resume(node(5)).settle(MINUTE);
-            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbors);
+            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbours);
             assertSound(cluster, NODES);
         }
     }
@@ -62,13 +62,13 @@ class NamedRegressionTests {
     void packetLossInOneDirectionEndsTheEdgeOnBothSidesOnceAndLeavesTheOverlayConnected() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = cluster(seed);
-            int neighbors = cluster.views(5).active().size();
+            int neighbours = cluster.views(5).active().size();
 
             cluster.loss(node(5), peersOf(5), 1).settle(Duration.ofSeconds(5));
-            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbors);
+            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbours);
 
             cluster.settle(MINUTE.multipliedBy(5));
-            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbors);
+            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(2 * neighbours);
             assertSound(cluster, NODES);
         }
     }

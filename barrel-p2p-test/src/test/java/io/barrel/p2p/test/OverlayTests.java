@@ -60,12 +60,12 @@ class OverlayTests {
     void leaverIsSeenGracefulAndDoesNotComeBackByShuffles() {
         SimCluster cluster =
                 SimCluster.of(20).seed(3).checking().joinedThrough(first()).settle(MINUTE);
-        int neighbors = cluster.views(7).active().size();
+        int neighbours = cluster.views(7).active().size();
 
         cluster.leave(node(7)).settle(MINUTE.multipliedBy(2));
 
-        assertThat(cluster.downs(DownReason.GRACEFUL)).isEqualTo(neighbors);
-        assertThat(cluster.downs(DownReason.SHUTDOWN)).isEqualTo(neighbors);
+        assertThat(cluster.downs(DownReason.GRACEFUL)).isEqualTo(neighbours);
+        assertThat(cluster.downs(DownReason.SHUTDOWN)).isEqualTo(neighbours);
         assertThat(cluster.views(7).active()).isEmpty();
         assertSound(cluster, 19);
         for (int other : cluster.up()) {
@@ -99,10 +99,10 @@ class OverlayTests {
                     .checking()
                     .joinedThrough(first())
                     .settle(MINUTE);
-            int neighbors = cluster.views(5).active().size();
+            int neighbours = cluster.views(5).active().size();
 
             cluster.crash(node(5)).settle(Duration.ofSeconds(3));
-            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(neighbors);
+            assertThat(cluster.downs(DownReason.NODEDOWN)).as(cluster::summary).isEqualTo(neighbours);
             assertSound(cluster, 11);
 
             cluster.start(node(5)).settle(Duration.ofSeconds(10));

@@ -178,7 +178,7 @@ final class LeaveProtocol {
 
     private void removeRecipient(NodeId peer, long now) {
         if (recipients.remove(peer)) {
-            gossip.handle(new GossipInput.NeighborDown(peer), now);
+            gossip.handle(new GossipInput.NeighbourDown(peer), now);
         }
     }
 

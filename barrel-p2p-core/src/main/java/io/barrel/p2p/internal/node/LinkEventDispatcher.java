@@ -73,14 +73,14 @@ final class LinkEventDispatcher {
 
     private void announceIfAwaited(NodeId peer) {
         if (awaitingLink.remove(peer)) {
-            states.enqueue(new ReplicaInput.NeighborUp(peer), context.now);
+            states.enqueue(new ReplicaInput.NeighbourUp(peer), context.now);
         }
     }
 
     /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
     void onUnlinked(NodeInput.Unlinked unlinked) {
         if (unlinked.portClosed() && !overlay.membership().isActive(unlinked.peer())) {
-            roster.enqueue(new RosterInput.NeighborDown(unlinked.peer(), DownReason.NODEDOWN, true));
+            roster.enqueue(new RosterInput.NeighbourDown(unlinked.peer(), DownReason.NODEDOWN, true));
         }
         ending = unlinked;
         overlay.handle(new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
@@ -94,27 +94,27 @@ final class LinkEventDispatcher {
     }
 
     /** The overlay has a new neighbour. */
-    void onNeighborUp(PeerUp up) {
-        context.steps.add(() -> gossip.handle(new GossipInput.NeighborUp(up.node())));
-        roster.enqueue(new RosterInput.NeighborUp(up.node()));
+    void onNeighbourUp(PeerUp up) {
+        context.steps.add(() -> gossip.handle(new GossipInput.NeighbourUp(up.node())));
+        roster.enqueue(new RosterInput.NeighbourUp(up.node()));
         if (context.ports.links().isLinked(up.node())) {
-            states.enqueue(new ReplicaInput.NeighborUp(up.node()), context.now);
+            states.enqueue(new ReplicaInput.NeighbourUp(up.node()), context.now);
         } else {
             awaitingLink.add(up.node());
         }
     }
 
     /** The overlay has lost a neighbour. */
-    void onNeighborDown(PeerDown down) {
+    void onNeighbourDown(PeerDown down) {
         awaitingLink.remove(down.node());
         NodeInput.Unlinked cause = ending != null && ending.peer().equals(down.node()) ? ending : null;
         DownReason reason = cause != null && cause.restarted() ? DownReason.DROPPED : down.reason();
         if (reason != DownReason.SHUTDOWN) {
             // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
             // ends.
-            context.steps.add(() -> gossip.handle(new GossipInput.NeighborDown(down.node())));
+            context.steps.add(() -> gossip.handle(new GossipInput.NeighbourDown(down.node())));
         }
-        roster.enqueue(new RosterInput.NeighborDown(down.node(), reason, cause != null && cause.portClosed()));
-        states.enqueue(new ReplicaInput.NeighborDown(down.node()), context.now);
+        roster.enqueue(new RosterInput.NeighbourDown(down.node(), reason, cause != null && cause.portClosed()));
+        states.enqueue(new ReplicaInput.NeighbourDown(down.node()), context.now);
     }
 }

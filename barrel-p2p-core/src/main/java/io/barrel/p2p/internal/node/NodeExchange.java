@@ -50,10 +50,10 @@ final class NodeExchange {
     /**
      * An exchange without messages.
      *
-     * @param neighbors the active view
+     * @param neighbours the active view
      */
     NodeExchange(
-            MachineContext context, NodeTime time, Roster roster, Supplier<? extends Collection<NodeId>> neighbors) {
+            MachineContext context, NodeTime time, Roster roster, Supplier<? extends Collection<NodeId>> neighbours) {
         this.context = context;
         this.self = context.settings.self().node();
         this.maxCasts = context.settings.relay().castMaxInFlight();
@@ -67,7 +67,7 @@ final class NodeExchange {
         this.relays = new RelayManager(
                 self,
                 context.settings.relay(),
-                new OfRelays(neighbors),
+                new OfRelays(neighbours),
                 context.ports.random(),
                 context.effects.nested(this::apply));
     }
@@ -274,10 +274,10 @@ final class NodeExchange {
 
     private final class OfRelays implements RelayPorts {
 
-        private final Supplier<? extends Collection<NodeId>> neighbors;
+        private final Supplier<? extends Collection<NodeId>> neighbours;
 
-        OfRelays(Supplier<? extends Collection<NodeId>> neighbors) {
-            this.neighbors = neighbors;
+        OfRelays(Supplier<? extends Collection<NodeId>> neighbours) {
+            this.neighbours = neighbours;
         }
 
         @Override
@@ -286,8 +286,8 @@ final class NodeExchange {
         }
 
         @Override
-        public Collection<NodeId> neighbors() {
-            return List.copyOf(neighbors.get());
+        public Collection<NodeId> neighbours() {
+            return List.copyOf(neighbours.get());
         }
 
         @Override

@@ -383,9 +383,9 @@ public final class NodeMachine {
     private void onEvent(NodeEvent event) {
         effects.publish(event);
         if (event instanceof PeerUp up) {
-            links.onNeighborUp(up);
+            links.onNeighbourUp(up);
         } else if (event instanceof PeerDown down) {
-            links.onNeighborDown(down);
+            links.onNeighbourDown(down);
         }
     }
 

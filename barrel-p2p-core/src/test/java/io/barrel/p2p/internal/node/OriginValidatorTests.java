@@ -82,7 +82,7 @@ class OriginValidatorTests {
         origins.begin(BEGIN);
         MessageId id = push(SELF, 1).id();
         GossipMessage.IHave have = new GossipMessage.IHave(List.of(new GossipMessage.Announcement(id, 1)));
-        gossip.handle(new GossipInput.NeighborUp(PEER), BEGIN);
+        gossip.handle(new GossipInput.NeighbourUp(PEER), BEGIN);
         gossip.handle(new GossipInput.Received(PEER, have), BEGIN);
         assertThat(gossip.status().missing()).isOne();
 
@@ -115,7 +115,7 @@ class OriginValidatorTests {
     void copyOfABroadcastOfThisIncarnationIsNeitherEchoNorForged() {
         origins.begin(BEGIN);
         gossip.handle(new GossipInput.Publish("news", ByteBuffer.allocate(1)), BEGIN);
-        gossip.handle(new GossipInput.NeighborUp(PEER), BEGIN);
+        gossip.handle(new GossipInput.NeighbourUp(PEER), BEGIN);
         gossip.handle(new GossipInput.TimerFired(new GossipTimer.Flush()), BEGIN);
         MessageId id = gossiped.stream()
                 .filter(RecordingEffects.Send.class::isInstance)

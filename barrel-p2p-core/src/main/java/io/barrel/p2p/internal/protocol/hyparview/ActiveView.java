@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class ActiveView {
 
     private final int capacity;
-    private final List<Neighbor> neighbors;
+    private final List<Neighbour> neighbours;
 
     ActiveView(int capacity) {
         this.capacity = capacity;
-        this.neighbors = new ArrayList<>(capacity);
+        this.neighbours = new ArrayList<>(capacity);
     }
 
     /** A peer and the edge agreed with it. */
-    static final class Neighbor {
+    static final class Neighbour {
 
         private Peer peer;
         private long edge;
@@ -31,7 +31,7 @@ final class ActiveView {
         private long shuffledAt;
         private OptionalLong crossedEdge = OptionalLong.empty();
 
-        private Neighbor(Peer peer, long edge, long since) {
+        private Neighbour(Peer peer, long edge, long since) {
             this.peer = peer;
             this.edge = edge;
             this.since = since;
@@ -73,15 +73,15 @@ final class ActiveView {
     }
 
     int size() {
-        return neighbors.size();
+        return neighbours.size();
     }
 
     boolean isEmpty() {
-        return neighbors.isEmpty();
+        return neighbours.isEmpty();
     }
 
     boolean isFull() {
-        return neighbors.size() >= capacity;
+        return neighbours.size() >= capacity;
     }
 
     boolean contains(NodeId node) {
@@ -89,48 +89,48 @@ final class ActiveView {
     }
 
     @Nullable
-    Neighbor get(NodeId node) {
-        for (int i = 0; i < neighbors.size(); i++) {
-            Neighbor neighbor = neighbors.get(i);
-            if (neighbor.node().equals(node)) {
-                return neighbor;
+    Neighbour get(NodeId node) {
+        for (int i = 0; i < neighbours.size(); i++) {
+            Neighbour neighbour = neighbours.get(i);
+            if (neighbour.node().equals(node)) {
+                return neighbour;
             }
         }
         return null;
     }
 
     boolean hasEdge(NodeId node, long edge) {
-        Neighbor neighbor = get(node);
-        return neighbor != null && neighbor.edge == edge;
+        Neighbour neighbour = get(node);
+        return neighbour != null && neighbour.edge == edge;
     }
 
     void add(Peer peer, long edge, long now) {
         if (isFull() || contains(peer.node())) {
             throw new IllegalStateException(
-                    "no place for " + peer.node() + " in an active view of " + neighbors.size());
+                    "no place for " + peer.node() + " in an active view of " + neighbours.size());
         }
-        neighbors.add(new Neighbor(peer, edge, now));
+        neighbours.add(new Neighbour(peer, edge, now));
     }
 
-    void remove(Neighbor neighbor) {
-        neighbors.remove(neighbor);
+    void remove(Neighbour neighbour) {
+        neighbours.remove(neighbour);
     }
 
     void clear() {
-        neighbors.clear();
+        neighbours.clear();
     }
 
-    List<Neighbor> all() {
-        return List.copyOf(neighbors);
+    List<Neighbour> all() {
+        return List.copyOf(neighbours);
     }
 
     /** A random neighbour among those that are not excluded, each with the same probability; null if there is none. */
     @Nullable
-    Neighbor random(RandomGenerator random, Predicate<NodeId> excluded) {
-        List<Neighbor> left = new ArrayList<>(neighbors.size());
-        for (Neighbor neighbor : neighbors) {
-            if (!excluded.test(neighbor.node())) {
-                left.add(neighbor);
+    Neighbour random(RandomGenerator random, Predicate<NodeId> excluded) {
+        List<Neighbour> left = new ArrayList<>(neighbours.size());
+        for (Neighbour neighbour : neighbours) {
+            if (!excluded.test(neighbour.node())) {
+                left.add(neighbour);
             }
         }
         return left.isEmpty() ? null : left.get(random.nextInt(left.size()));
@@ -140,20 +140,20 @@ final class ActiveView {
      * The neighbour whose edge has waited longest for a shuffle, so that each is used within one round; null if empty.
      */
     @Nullable
-    Neighbor leastRecentlyShuffled() {
-        Neighbor longest = null;
-        for (Neighbor neighbor : neighbors) {
-            if (longest == null || neighbor.shuffledAt < longest.shuffledAt) {
-                longest = neighbor;
+    Neighbour leastRecentlyShuffled() {
+        Neighbour longest = null;
+        for (Neighbour neighbour : neighbours) {
+            if (longest == null || neighbour.shuffledAt < longest.shuffledAt) {
+                longest = neighbour;
             }
         }
         return longest;
     }
 
     List<ViewState.Active> snapshot() {
-        List<ViewState.Active> snapshot = new ArrayList<>(neighbors.size());
-        for (Neighbor neighbor : neighbors) {
-            snapshot.add(new ViewState.Active(neighbor.peer, neighbor.edge, neighbor.since));
+        List<ViewState.Active> snapshot = new ArrayList<>(neighbours.size());
+        for (Neighbour neighbour : neighbours) {
+            snapshot.add(new ViewState.Active(neighbour.peer, neighbour.edge, neighbour.since));
         }
         return snapshot;
     }

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
 import io.barrel.p2p.event.DownReason;
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.EdgeProposals.Cause;
 import io.barrel.p2p.internal.protocol.hyparview.EdgeProposals.Proposal;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
@@ -66,7 +66,7 @@ final class EdgeProtocol {
             accept(from, edge, local, false, now);
             return;
         }
-        Neighbor farther = priority == Priority.NEARER ? optimizer.replacementVictim(from.node()) : null;
+        Neighbour farther = priority == Priority.NEARER ? optimizer.replacementVictim(from.node()) : null;
         if (farther != null) {
             acceptInsteadOf(farther, from, edge, local, now);
             return;
@@ -84,7 +84,7 @@ final class EdgeProtocol {
     }
 
     private boolean accept(Peer from, long edge, @Nullable Proposal local, boolean newcomer, long now) {
-        Neighbor known = active.get(from.node());
+        Neighbour known = active.get(from.node());
         if (known != null && known.isCrossed(edge)) {
             return false;
         }
@@ -94,7 +94,7 @@ final class EdgeProtocol {
         return entered;
     }
 
-    private void acceptInsteadOf(Neighbor farther, Peer from, long edge, @Nullable Proposal local, long now) {
+    private void acceptInsteadOf(Neighbour farther, Peer from, long edge, @Nullable Proposal local, long now) {
         context.send(from.node(), new NeighborReply(edge, true, farther.peer()));
         views.replaceActive(farther, null, from, edge, now);
         withdrawCrossed(local);
@@ -110,7 +110,7 @@ final class EdgeProtocol {
     void onNeighborReply(Peer from, long edge, boolean accepted, @Nullable Peer displaced, long now) {
         Proposal local = requests.proposalTo(from.node());
         if (local == null || !local.isSent() || local.edge() != edge) {
-            Neighbor known = active.get(from.node());
+            Neighbour known = active.get(from.node());
             if (accepted && known != null && known.isCrossed(edge)) {
                 // Our reply overtook the withdrawn proposal, so the peer took that for a new one.
                 known.markCrossed(known.edge());
@@ -125,7 +125,7 @@ final class EdgeProtocol {
             onRefused(local, from, now);
             return;
         }
-        Neighbor farther = local.cause() == Cause.OPTIMIZATION ? optimizer.replacementVictim(from.node()) : null;
+        Neighbour farther = local.cause() == Cause.OPTIMIZATION ? optimizer.replacementVictim(from.node()) : null;
         if (farther != null && active.isFull()) {
             views.replaceActive(farther, displaced, from, edge, now);
         } else if (active.isFull() && !local.mayEvict()) {
@@ -150,10 +150,10 @@ final class EdgeProtocol {
 
     void onDisconnect(Peer from, long edge, Disconnect.Reason reason, long now) {
         boolean leaving = reason == Disconnect.Reason.LEAVING;
-        Neighbor neighbor = views.neighborByEdge(from.node(), edge);
-        if (neighbor != null) {
+        Neighbour neighbour = views.neighbourByEdge(from.node(), edge);
+        if (neighbour != null) {
             views.removeActive(
-                    neighbor,
+                    neighbour,
                     leaving ? DownReason.GRACEFUL : DownReason.DROPPED,
                     leaving ? Disposition.GONE : Disposition.KEPT,
                     now);
@@ -175,9 +175,9 @@ final class EdgeProtocol {
     }
 
     void onLinkLost(NodeId peer, Loss loss, long now) {
-        Neighbor neighbor = active.get(peer);
-        if (neighbor != null) {
-            views.removeActive(neighbor, downReason(loss), disposition(loss), now);
+        Neighbour neighbour = active.get(peer);
+        if (neighbour != null) {
+            views.removeActive(neighbour, downReason(loss), disposition(loss), now);
         } else if (disposition(loss) == Disposition.GONE) {
             views.onDeparted(peer, now);
         }

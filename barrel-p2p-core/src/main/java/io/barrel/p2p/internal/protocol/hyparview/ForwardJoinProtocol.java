@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ForwardJoin;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -23,15 +23,15 @@ final class ForwardJoinProtocol {
 
     /** This node is the contact: starts a walk at each other active peer. */
     void begin(Peer joiner) {
-        List<Neighbor> peers = views.active().all();
-        for (Neighbor peer : peers) {
+        List<Neighbour> peers = views.active().all();
+        for (Neighbour peer : peers) {
             if (!peer.node().equals(joiner.node())) {
                 forward(peer, joiner, context.config().arwl());
             }
         }
     }
 
-    private void forward(Neighbor to, Peer joiner, int ttl) {
+    private void forward(Neighbour to, Peer joiner, int ttl) {
         context.send(to.node(), new ForwardJoin(to.edge(), joiner, ttl));
     }
 
@@ -50,7 +50,7 @@ final class ForwardJoinProtocol {
         if (ttl == config.prwl()) {
             views.mergeSample(List.of(joiner), Set.of(), now);
         }
-        Neighbor next =
+        Neighbour next =
                 views.active().random(context.random(), node -> node.equals(from) || node.equals(joiner.node()));
         if (next != null) {
             forward(next, joiner, ttl - 1);

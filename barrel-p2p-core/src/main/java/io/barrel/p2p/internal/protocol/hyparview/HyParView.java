@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.protocol.hyparview;
 import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ForwardJoin;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Join;
@@ -349,8 +349,8 @@ public final class HyParView {
 
     /** The edge agreed with a peer, if it is in the active view. */
     public OptionalLong edge(NodeId peer) {
-        Neighbor neighbor = views.active().get(peer);
-        return neighbor == null ? OptionalLong.empty() : OptionalLong.of(neighbor.edge());
+        Neighbour neighbour = views.active().get(peer);
+        return neighbour == null ? OptionalLong.empty() : OptionalLong.of(neighbour.edge());
     }
 
     /** Peers in the active view. */

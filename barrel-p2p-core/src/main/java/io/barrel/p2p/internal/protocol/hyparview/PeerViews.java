@@ -4,7 +4,7 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.NodeJoined;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ForwardJoin;
 import io.barrel.p2p.wire.NodeId;
@@ -78,13 +78,13 @@ final class PeerViews {
      * @return whether it was not there before
      */
     boolean addActive(Peer peer, long edge, boolean newcomer, long now) {
-        Neighbor known = active.get(peer.node());
+        Neighbour known = active.get(peer.node());
         if (known != null) {
             known.update(peer, edge);
             return false;
         }
         boolean first = active.isEmpty();
-        Neighbor victim = active.isFull() ? active.random(context.random(), node -> false) : null;
+        Neighbour victim = active.isFull() ? active.random(context.random(), node -> false) : null;
         if (victim != null) {
             // The evicted peer becomes a neighbour of the newcomer. Without this, many joins at once separate groups
             // of nodes.
@@ -104,7 +104,7 @@ final class PeerViews {
      * @param farther the peer that is replaced
      * @param successor the peer that the replaced one is to link to instead; null if it is to find one itself
      */
-    void replaceActive(Neighbor farther, @Nullable Peer successor, Peer peer, long edge, long now) {
+    void replaceActive(Neighbour farther, @Nullable Peer successor, Peer peer, long edge, long now) {
         boolean useful =
                 successor != null && !successor.node().equals(farther.node()) && !context.isSelf(successor.node());
         evict(farther, useful ? successor : null, now);
@@ -120,7 +120,7 @@ final class PeerViews {
         context.emit(new PeerUp(peer.node()));
     }
 
-    private void evict(Neighbor victim, @Nullable Peer successor, long now) {
+    private void evict(Neighbour victim, @Nullable Peer successor, long now) {
         if (successor != null) {
             context.send(victim.node(), new ForwardJoin(victim.edge(), successor, 0));
         }
@@ -129,25 +129,25 @@ final class PeerViews {
     }
 
     /** A peer leaves the active view. */
-    void removeActive(Neighbor neighbor, DownReason reason, Disposition disposition, long now) {
-        active.remove(neighbor);
-        if (context.isBanned(neighbor.node())) {
-            onDeparted(neighbor.node(), now);
+    void removeActive(Neighbour neighbour, DownReason reason, Disposition disposition, long now) {
+        active.remove(neighbour);
+        if (context.isBanned(neighbour.node())) {
+            onDeparted(neighbour.node(), now);
         } else if (disposition == Disposition.KEPT) {
-            passive.add(neighbor.peer(), now);
-            passive.recordRefusal(neighbor.node(), now);
+            passive.add(neighbour.peer(), now);
+            passive.recordRefusal(neighbour.node(), now);
         } else if (disposition == Disposition.FAILED) {
             passive.resetRefusals();
-            onFailed(neighbor.peer(), now, true);
-            lost.add(neighbor.peer(), now);
+            onFailed(neighbour.peer(), now, true);
+            lost.add(neighbour.peer(), now);
         } else {
-            onDeparted(neighbor.node(), now);
+            onDeparted(neighbour.node(), now);
         }
         if (active.isEmpty()) {
             isolatedSince = OptionalLong.of(now);
             contacts.onIsolated(now, passive.size() > 0);
         }
-        context.emit(new PeerDown(neighbor.node(), reason));
+        context.emit(new PeerDown(neighbour.node(), reason));
     }
 
     /**
@@ -209,9 +209,9 @@ final class PeerViews {
     /** A link to the peer is up, and this is the address it advertises now. */
     void onLinked(Peer peer, long now) {
         onAlive(peer.node());
-        Neighbor neighbor = active.get(peer.node());
-        if (neighbor != null) {
-            neighbor.update(peer, neighbor.edge());
+        Neighbour neighbour = active.get(peer.node());
+        if (neighbour != null) {
+            neighbour.update(peer, neighbour.edge());
         } else {
             passive.onLinked(peer, now);
         }
@@ -219,22 +219,22 @@ final class PeerViews {
 
     /** Empties both views and notifies each active peer that this node leaves. */
     void leave() {
-        List<Neighbor> peers = active.all();
+        List<Neighbour> peers = active.all();
         active.clear();
         passive.clear();
         lost.clear();
         isolatedSince = OptionalLong.empty();
-        for (Neighbor peer : peers) {
+        for (Neighbour peer : peers) {
             context.send(peer.node(), new Disconnect(peer.edge(), Disconnect.Reason.LEAVING));
         }
-        for (Neighbor peer : peers) {
+        for (Neighbour peer : peers) {
             context.emit(new PeerDown(peer.node(), DownReason.SHUTDOWN));
         }
     }
 
     @Nullable
-    Neighbor neighborByEdge(NodeId node, long edge) {
-        Neighbor neighbor = active.get(node);
-        return neighbor != null && neighbor.edge() == edge ? neighbor : null;
+    Neighbour neighbourByEdge(NodeId node, long edge) {
+        Neighbour neighbour = active.get(node);
+        return neighbour != null && neighbour.edge() == edge ? neighbour : null;
     }
 }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.membership.HyParViewConfig.Optimize;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +33,9 @@ final class ProximityOptimizer {
 
     /** The second farthest active peer, if the candidate is clearly nearer; null if none is to be replaced. */
     @Nullable
-    Neighbor replacementVictim(NodeId candidate) {
+    Neighbour replacementVictim(NodeId candidate) {
         long distance = isEnabled() ? context.proximity().rttNanos(candidate) : 0;
-        Neighbor farther = distance == 0 ? null : secondFarthest();
+        Neighbour farther = distance == 0 ? null : secondFarthest();
         return farther != null && isNearer(distance, context.proximity().rttNanos(farther.node())) ? farther : null;
     }
 
@@ -43,20 +43,20 @@ final class ProximityOptimizer {
         return other - distance >= Math.max(MIN_GAIN_NANOS, other / 5);
     }
 
-    private @Nullable Neighbor secondFarthest() {
-        Neighbor farthest = null;
-        Neighbor next = null;
+    private @Nullable Neighbour secondFarthest() {
+        Neighbour farthest = null;
+        Neighbour next = null;
         long farthestRtt = 0;
         long nextRtt = 0;
-        for (Neighbor neighbor : active.all()) {
-            long rtt = context.proximity().rttNanos(neighbor.node());
+        for (Neighbour neighbour : active.all()) {
+            long rtt = context.proximity().rttNanos(neighbour.node());
             if (rtt > farthestRtt) {
                 next = farthest;
                 nextRtt = farthestRtt;
-                farthest = neighbor;
+                farthest = neighbour;
                 farthestRtt = rtt;
             } else if (rtt > nextRtt) {
-                next = neighbor;
+                next = neighbour;
                 nextRtt = rtt;
             }
         }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
-import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Shuffle;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ShuffleReply;
 import io.barrel.p2p.wire.NodeId;
@@ -44,7 +44,7 @@ final class ShuffleProtocol {
 
     /** The timer fired: offers a sample to the next neighbour. */
     void begin(long now) {
-        Neighbor first = views.active().leastRecentlyShuffled();
+        Neighbour first = views.active().leastRecentlyShuffled();
         if (first == null) {
             return;
         }
@@ -72,13 +72,13 @@ final class ShuffleProtocol {
         sample.add(self);
         Set<NodeId> taken = new LinkedHashSet<>();
         while (taken.size() < wanted) {
-            Neighbor neighbor =
+            Neighbour neighbour =
                     views.active().random(context.random(), node -> node.equals(receiver) || taken.contains(node));
-            if (neighbor == null) {
+            if (neighbour == null) {
                 break;
             }
-            taken.add(neighbor.node());
-            sample.add(neighbor.peer());
+            taken.add(neighbour.node());
+            sample.add(neighbour.peer());
         }
         sample.addAll(passive.subList(0, Math.min(passive.size(), length - sample.size())));
         return sample;
@@ -108,7 +108,7 @@ final class ShuffleProtocol {
         }
         int hops = context.config().prwl();
         int left = Math.max(0, Math.min(shuffle.ttl(), hops) - 1);
-        Neighbor next = left > 0 && path.size() < hops ? views.active().random(context.random(), path::contains) : null;
+        Neighbour next = left > 0 && path.size() < hops ? views.active().random(context.random(), path::contains) : null;
         if (next == null) {
             sendReply(from, shuffle, now);
         } else {

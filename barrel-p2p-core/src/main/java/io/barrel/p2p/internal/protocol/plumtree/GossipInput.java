@@ -49,10 +49,10 @@ public sealed interface GossipInput {
     record MemberDown(NodeId node) implements GossipInput {}
 
     /** A peer entered the active view. */
-    record NeighborUp(NodeId peer) implements GossipInput {}
+    record NeighbourUp(NodeId peer) implements GossipInput {}
 
     /** A peer left the active view. */
-    record NeighborDown(NodeId peer) implements GossipInput {}
+    record NeighbourDown(NodeId peer) implements GossipInput {}
 
     /** The link to a neighbour was lost and dialled again: messages in flight may be lost. */
     record LinkReplaced(NodeId peer) implements GossipInput {}

@@ -121,13 +121,13 @@ public final class Plumtree {
             handOver(handOver.peer(), handOver.topic(), handOver.local(), now);
         } else if (input instanceof GossipInput.Echo echo) {
             onEcho(echo.id(), now);
-        } else if (input instanceof GossipInput.NeighborUp up) {
+        } else if (input instanceof GossipInput.NeighbourUp up) {
             mesh.invalidate();
             left = false;
             if (tree.add(up.peer())) {
                 reannounce(up.peer(), now);
             }
-        } else if (input instanceof GossipInput.NeighborDown down) {
+        } else if (input instanceof GossipInput.NeighbourDown down) {
             mesh.invalidate();
             tree.remove(down.peer());
             announcements.removePeer(down.peer());

@@ -121,7 +121,7 @@ final class Router {
         if (searches.containsKey(target)) {
             return;
         }
-        List<NodeId> asked = randomNeighbors(FANOUT, List.of(self, target));
+        List<NodeId> asked = randomNeighbours(FANOUT, List.of(self, target));
         if (asked.isEmpty() || searches.size() >= config.maxInFlight()) {
             effects.emit(new RouterOutput.NotFound(target));
             return;
@@ -129,14 +129,14 @@ final class Router {
         Search search = new Search(random.nextLong(), asked.size(), now + SEARCH_TIMEOUT_MILLIS);
         searches.put(target, search);
         schedule(RouterTimer.EXPIRE, SEARCH_TIMEOUT_MILLIS);
-        for (NodeId neighbor : asked) {
-            effects.send(neighbor, new RelayMessage.Request(search.id, target, TTL, List.of(self)));
+        for (NodeId neighbour : asked) {
+            effects.send(neighbour, new RelayMessage.Request(search.id, target, TTL, List.of(self)));
         }
     }
 
     /** Random neighbours, without those in {@code except}. */
-    private List<NodeId> randomNeighbors(int count, List<NodeId> except) {
-        List<NodeId> candidates = new ArrayList<>(ports.neighbors());
+    private List<NodeId> randomNeighbours(int count, List<NodeId> except) {
+        List<NodeId> candidates = new ArrayList<>(ports.neighbours());
         candidates.removeIf(node -> except.contains(node) || !ports.isLinked(node));
         List<NodeId> chosen = new ArrayList<>(count);
         while (chosen.size() < count && !candidates.isEmpty()) {
@@ -194,7 +194,7 @@ final class Router {
         except.add(request.target());
         // The next node must be able to answer with a path of the visited nodes, this node and itself.
         boolean ends = request.ttl() <= 1 || request.visited().size() + 2 > Route.MAX_NODES;
-        List<NodeId> next = ends ? List.of() : randomNeighbors(1, except);
+        List<NodeId> next = ends ? List.of() : randomNeighbours(1, except);
         if (next.isEmpty()) {
             sendReply(from, request, false);
             return;

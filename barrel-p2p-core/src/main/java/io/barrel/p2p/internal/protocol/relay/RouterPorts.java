@@ -10,5 +10,5 @@ public interface RouterPorts {
     boolean isLinked(NodeId node);
 
     /** The active view. */
-    Collection<NodeId> neighbors();
+    Collection<NodeId> neighbours();
 }

@@ -71,7 +71,7 @@ final class AntiEntropy {
         listener = newListener;
     }
 
-    void onNeighborUp(NodeId peer, long now) {
+    void onNeighbourUp(NodeId peer, long now) {
         if (!neighbours.contains(peer)) {
             neighbours.add(peer);
             if (neighbours.size() == 1) {
@@ -114,7 +114,7 @@ final class AntiEntropy {
         }
     }
 
-    void onNeighborDown(NodeId peer, long now) {
+    void onNeighbourDown(NodeId peer, long now) {
         waiting.remove(peer);
         if (neighbours.remove(peer) && neighbours.isEmpty()) {
             effects.cancel(new ReplicaTimer.AntiEntropy());

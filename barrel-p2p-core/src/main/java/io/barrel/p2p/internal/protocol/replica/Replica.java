@@ -100,12 +100,12 @@ public final class Replica {
             delta.entries().forEach(entry -> onBroadcast(delta.origin(), entry));
         } else if (input instanceof ReplicaInput.Received received) {
             antiEntropy.receive(received.from(), received.message(), received.state(), now);
-        } else if (input instanceof ReplicaInput.NeighborUp up) {
-            antiEntropy.onNeighborUp(up.peer(), now);
+        } else if (input instanceof ReplicaInput.NeighbourUp up) {
+            antiEntropy.onNeighbourUp(up.peer(), now);
         } else if (input instanceof ReplicaInput.SyncWith syncWith) {
             antiEntropy.syncWith(syncWith.peer(), now);
-        } else if (input instanceof ReplicaInput.NeighborDown down) {
-            antiEntropy.onNeighborDown(down.peer(), now);
+        } else if (input instanceof ReplicaInput.NeighbourDown down) {
+            antiEntropy.onNeighbourDown(down.peer(), now);
         } else if (input instanceof ReplicaInput.TimerFired fired) {
             onTimer(fired.timer(), now);
         } else if (input instanceof ReplicaInput.Restored
@@ -149,10 +149,10 @@ public final class Replica {
                 durable.table().future.onSynchronized();
             }
             durable.synchronizer().handle(syncInput);
-        } else if (input instanceof ReplicaInput.NeighborUp up) {
+        } else if (input instanceof ReplicaInput.NeighbourUp up) {
             durable.table().future.onClockConfirmed();
             durable.synchronizer().onNeighbourUp(up.peer());
-        } else if (input instanceof ReplicaInput.NeighborDown down) {
+        } else if (input instanceof ReplicaInput.NeighbourDown down) {
             durable.synchronizer().onNeighbourDown(down.peer());
         } else if (input instanceof ReplicaInput.Restored restored) {
             durable.table().restore(restored.self(), restored.entries());

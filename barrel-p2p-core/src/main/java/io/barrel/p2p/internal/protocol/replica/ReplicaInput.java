@@ -9,9 +9,9 @@ public sealed interface ReplicaInput
         permits ReplicaInput.Put,
                 ReplicaInput.Delta,
                 ReplicaInput.Received,
-                ReplicaInput.NeighborUp,
+                ReplicaInput.NeighbourUp,
                 ReplicaInput.SyncWith,
-                ReplicaInput.NeighborDown,
+                ReplicaInput.NeighbourDown,
                 ReplicaInput.Restored,
                 ReplicaInput.RewriteAll,
                 ReplicaInput.TimerFired,
@@ -34,13 +34,13 @@ public sealed interface ReplicaInput
     }
 
     /** A peer entered the active view: sync with it at once. */
-    record NeighborUp(NodeId peer) implements ReplicaInput, StateInput {}
+    record NeighbourUp(NodeId peer) implements ReplicaInput, StateInput {}
 
     /** Sync with a linked peer next, whether or not it is a neighbour. */
     record SyncWith(NodeId peer) implements ReplicaInput {}
 
     /** A peer left the active view. */
-    record NeighborDown(NodeId peer) implements ReplicaInput, StateInput {}
+    record NeighbourDown(NodeId peer) implements ReplicaInput, StateInput {}
 
     /**
      * Entries that this node had on disk. Comes before any other input, in any number of portions. Entries are accepted

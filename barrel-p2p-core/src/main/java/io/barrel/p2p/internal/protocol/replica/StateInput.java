@@ -6,8 +6,8 @@ import io.barrel.p2p.wire.NodeId;
 public sealed interface StateInput
         permits ReplicaInput.Delta,
                 ReplicaInput.Received,
-                ReplicaInput.NeighborUp,
-                ReplicaInput.NeighborDown,
+                ReplicaInput.NeighbourUp,
+                ReplicaInput.NeighbourDown,
                 ReplicaInput.TimerFired,
                 ReplicaInput.Restored,
                 ReplicaInput.RewriteAll,

@@ -12,7 +12,7 @@ final class LocalMembership {
 
     private final RosterContext context;
     private final MemberStore store;
-    private final BooleanSupplier hasNeighbor;
+    private final BooleanSupplier hasNeighbour;
     private final LocalEntry local;
     private boolean joined;
 
@@ -22,12 +22,12 @@ final class LocalMembership {
     /**
      * For a node that has not joined.
      *
-     * @param hasNeighbor whether this node has a neighbour
+     * @param hasNeighbour whether this node has a neighbour
      */
-    LocalMembership(RosterSelf self, RosterContext context, MemberStore store, BooleanSupplier hasNeighbor) {
+    LocalMembership(RosterSelf self, RosterContext context, MemberStore store, BooleanSupplier hasNeighbour) {
         this.context = context;
         this.store = store;
-        this.hasNeighbor = hasNeighbor;
+        this.hasNeighbour = hasNeighbour;
         this.local = new LocalEntry(self, context);
     }
 
@@ -38,7 +38,7 @@ final class LocalMembership {
 
     /** Whether broadcasts reach no other node: this node has no neighbour, or is not in the cluster. */
     boolean isIsolated() {
-        return !joined || !hasNeighbor.getAsBoolean();
+        return !joined || !hasNeighbour.getAsBoolean();
     }
 
     void join(long now) {
@@ -102,7 +102,7 @@ final class LocalMembership {
     }
 
     /** The last neighbour is lost: the entry is broadcast again when there is another. */
-    void onLastNeighborLost() {
+    void onLastNeighbourLost() {
         announced = false;
     }
 

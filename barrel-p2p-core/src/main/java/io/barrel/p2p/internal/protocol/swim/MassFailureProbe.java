@@ -43,7 +43,7 @@ final class MassFailureProbe {
     private final RosterContext context;
     private final MemberViewUpdater members;
     private final Prober prober;
-    private final Predicate<NodeId> isNeighbor;
+    private final Predicate<NodeId> isNeighbour;
     private final Deque<Long> losses = new ArrayDeque<>();
     private final Set<NodeId> dialled = new HashSet<>();
     private final Set<NodeId> pending = new HashSet<>();
@@ -53,15 +53,15 @@ final class MassFailureProbe {
     private int waveSize;
     private int responses;
 
-    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober, Predicate<NodeId> isNeighbor) {
+    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober, Predicate<NodeId> isNeighbour) {
         this.context = context;
         this.members = members;
         this.prober = prober;
-        this.isNeighbor = isNeighbor;
+        this.isNeighbour = isNeighbour;
     }
 
     /** A neighbour left or failed. */
-    void onNeighborLost(boolean last, long now) {
+    void onNeighbourLost(boolean last, long now) {
         losses.add(now);
         losses.removeIf(lostAt -> now - lostAt > LOSS_WINDOW_MILLIS);
         if ((last || losses.size() >= LOSS_THRESHOLD) && !due) {
@@ -100,7 +100,7 @@ final class MassFailureProbe {
 
     private void dial(int max) {
         Predicate<NodeId> excluded = node -> dialled.contains(node)
-                || (small ? isNeighbor.test(node) : context.links().isLinked(node));
+                || (small ? isNeighbour.test(node) : context.links().isLinked(node));
         for (Peer peer : members.randomAlive(context.random(), Math.min(max, MAX_PROBES - dialled.size()), excluded)) {
             dialled.add(peer.node());
             // A probe that is in flight already counts too: otherwise a wave of only such members would end the series.

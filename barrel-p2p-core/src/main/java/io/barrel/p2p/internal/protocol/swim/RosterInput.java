@@ -21,14 +21,14 @@ public sealed interface RosterInput {
     record Received(NodeId from, ReplicaMessage message) implements RosterInput {}
 
     /** A peer entered the active view. */
-    record NeighborUp(NodeId peer) implements RosterInput {}
+    record NeighbourUp(NodeId peer) implements RosterInput {}
 
     /**
      * A peer left the active view, or its port was closed before it answered the proposal of an edge.
      *
      * @param portClosed whether its link ended because its host reports its port as closed
      */
-    record NeighborDown(NodeId peer, DownReason reason, boolean portClosed) implements RosterInput {}
+    record NeighbourDown(NodeId peer, DownReason reason, boolean portClosed) implements RosterInput {}
 
     /** A link to a peer is up, a new one or a replacement: the peer is alive with this incarnation. */
     record Linked(NodeId peer, long incarnation) implements RosterInput {}

@@ -52,7 +52,7 @@ public final class RosterReplica {
     private final MassFailureProbe massFailureProbe;
     private final PauseDetector.Watch pauses;
     private final LocalMembership local;
-    private final Set<NodeId> neighbors = new HashSet<>();
+    private final Set<NodeId> neighbours = new HashSet<>();
     private final Map<NodeId, Long> linkIncarnations = new LinkedHashMap<>();
     private final long retractWindowMillis;
     private long now;
@@ -87,10 +87,10 @@ public final class RosterReplica {
         this.effects = effects;
         this.store = new MemberStore(context, replica, this::onChanged);
         this.members = new MemberViewUpdater(self.node(), context.view(), effects::emit);
-        this.local = new LocalMembership(self, context, store, () -> !neighbors.isEmpty());
+        this.local = new LocalMembership(self, context, store, () -> !neighbours.isEmpty());
         this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos);
         this.prober = new Prober(context, this::present);
-        this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbors::contains);
+        this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbours::contains);
         this.pauses = pauses.watch(2 * PauseDetector.HEARTBEAT_MILLIS);
         this.retractWindowMillis = 2 * idleMillis;
     }
@@ -146,10 +146,10 @@ public final class RosterReplica {
             store.handle(new ReplicaInput.Received(received.from(), received.message()), now);
         } else if (input instanceof RosterInput.TimerFired fired) {
             onTimer(fired.timer());
-        } else if (input instanceof RosterInput.NeighborUp up) {
-            onNeighborUp(up.peer());
-        } else if (input instanceof RosterInput.NeighborDown down) {
-            onNeighborDown(down.peer(), down.reason(), down.portClosed());
+        } else if (input instanceof RosterInput.NeighbourUp up) {
+            onNeighbourUp(up.peer());
+        } else if (input instanceof RosterInput.NeighbourDown down) {
+            onNeighbourDown(down.peer(), down.reason(), down.portClosed());
         } else if (input instanceof RosterInput.Linked linked) {
             onLinked(linked.peer(), linked.incarnation());
         } else if (input instanceof RosterInput.ProbeEnded ended) {
@@ -175,7 +175,7 @@ public final class RosterReplica {
         }
         local.join(now);
         scheduleProbe();
-        if (!neighbors.isEmpty()) {
+        if (!neighbours.isEmpty()) {
             // Probes from before the node left ended without a result.
             probePresumedDead();
         }
@@ -229,10 +229,10 @@ public final class RosterReplica {
         }
     }
 
-    private void onNeighborUp(NodeId peer) {
-        boolean wasIsolated = neighbors.isEmpty();
-        neighbors.add(peer);
-        store.handle(new ReplicaInput.NeighborUp(peer), now);
+    private void onNeighbourUp(NodeId peer) {
+        boolean wasIsolated = neighbours.isEmpty();
+        neighbours.add(peer);
+        store.handle(new ReplicaInput.NeighbourUp(peer), now);
         local.announce(now);
         if (wasIsolated) {
             probePresumedDead();
@@ -245,12 +245,12 @@ public final class RosterReplica {
     }
 
     private long maxRttNanos() {
-        return neighbors.stream().mapToLong(context.links()::rttNanos).max().orElse(0);
+        return neighbours.stream().mapToLong(context.links()::rttNanos).max().orElse(0);
     }
 
-    private void onNeighborDown(NodeId peer, DownReason reason, boolean portClosed) {
-        neighbors.remove(peer);
-        store.handle(new ReplicaInput.NeighborDown(peer), now);
+    private void onNeighbourDown(NodeId peer, DownReason reason, boolean portClosed) {
+        neighbours.remove(peer);
+        store.handle(new ReplicaInput.NeighbourDown(peer), now);
         if (!local.isJoined()) {
             return;
         }
@@ -262,10 +262,10 @@ public final class RosterReplica {
             }
         }
         if (reason == DownReason.NODEDOWN || reason == DownReason.GRACEFUL) {
-            massFailureProbe.onNeighborLost(neighbors.isEmpty(), now);
+            massFailureProbe.onNeighbourLost(neighbours.isEmpty(), now);
         }
-        if (neighbors.isEmpty()) {
-            local.onLastNeighborLost();
+        if (neighbours.isEmpty()) {
+            local.onLastNeighbourLost();
             suspicionProtocol.retractRecent(now - retractWindowMillis, now);
         }
     }

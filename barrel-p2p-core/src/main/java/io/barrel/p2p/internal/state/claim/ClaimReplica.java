@@ -254,10 +254,10 @@ public final class ClaimReplica extends OwnedState {
         if (input instanceof StateInput.MemberChanged member) {
             startupGate.onMemberChanged(liveness(member.node()), now());
             reviewGroupsOf(member.node());
-        } else if (input instanceof ReplicaInput.NeighborUp up) {
+        } else if (input instanceof ReplicaInput.NeighbourUp up) {
             startupGate.onNeighbourUp(up.peer(), completedSyncs(), now());
             changed.addAll(participations.keySet());
-        } else if (input instanceof ReplicaInput.NeighborDown down) {
+        } else if (input instanceof ReplicaInput.NeighbourDown down) {
             startupGate.onNeighbourDown(down.peer());
         } else if (input instanceof StateInput.Leaving) {
             startupGate.onLeave();

@@ -129,7 +129,7 @@ public final class EvictionReplica implements ReplicatedState {
             delta.entries().forEach(this::onEntry);
             replica.handle(delta, now);
         } else if (input instanceof ReplicaInput replicaInput) {
-            left &= !(input instanceof ReplicaInput.NeighborUp);
+            left &= !(input instanceof ReplicaInput.NeighbourUp);
             syncing = true;
             replica.handle(replicaInput, now);
             syncing = false;

@@ -93,11 +93,11 @@ public final class PlumtreeFixture {
     }
 
     PlumtreeFixture up(String peer) {
-        return handle(new GossipInput.NeighborUp(node(peer)));
+        return handle(new GossipInput.NeighbourUp(node(peer)));
     }
 
     PlumtreeFixture down(String peer) {
-        return handle(new GossipInput.NeighborDown(node(peer)));
+        return handle(new GossipInput.NeighbourDown(node(peer)));
     }
 
     PlumtreeFixture receive(String from, GossipMessage message) {

@@ -41,11 +41,11 @@ class PlumtreeFuzzTests {
             switch (random.nextInt(10)) {
                 case 0 -> {
                     neighbours.add(peer);
-                    machine.handle(new GossipInput.NeighborUp(peer));
+                    machine.handle(new GossipInput.NeighbourUp(peer));
                 }
                 case 1 -> {
                     neighbours.remove(peer);
-                    machine.handle(new GossipInput.NeighborDown(peer));
+                    machine.handle(new GossipInput.NeighbourDown(peer));
                 }
                 case 2 -> machine.handle(new GossipInput.LinkReplaced(peer));
                 case 3 -> machine.publish("mine " + published++);

@@ -135,7 +135,7 @@ final class PlumtreeNet {
         edge.up = true;
         for (Link link : List.of(edge.there, edge.back)) {
             link.from.out.put(link.to.id, link);
-            link.inFlight.add(new GossipInput.NeighborUp(link.from.id));
+            link.inFlight.add(new GossipInput.NeighbourUp(link.from.id));
         }
     }
 
@@ -144,13 +144,13 @@ final class PlumtreeNet {
         edge.lose();
         for (Link link : List.of(edge.there, edge.back)) {
             link.from.out.remove(link.to.id);
-            link.to.plumtree.handle(new GossipInput.NeighborDown(link.from.id), now);
+            link.to.plumtree.handle(new GossipInput.NeighbourDown(link.from.id), now);
         }
     }
 
     private void replace(Edge edge) {
-        boolean known = edge.there.inFlight.stream().noneMatch(GossipInput.NeighborUp.class::isInstance)
-                && edge.back.inFlight.stream().noneMatch(GossipInput.NeighborUp.class::isInstance);
+        boolean known = edge.there.inFlight.stream().noneMatch(GossipInput.NeighbourUp.class::isInstance)
+                && edge.back.inFlight.stream().noneMatch(GossipInput.NeighbourUp.class::isInstance);
         if (edge.up && known) {
             edge.lose();
             for (Link link : List.of(edge.there, edge.back)) {

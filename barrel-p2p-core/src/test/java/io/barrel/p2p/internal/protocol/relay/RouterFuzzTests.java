@@ -41,7 +41,7 @@ class RouterFuzzTests implements RouterPorts {
     }
 
     @Override
-    public Collection<NodeId> neighbors() {
+    public Collection<NodeId> neighbours() {
         return linked;
     }
 

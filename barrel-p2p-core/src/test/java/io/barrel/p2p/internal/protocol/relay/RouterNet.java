@@ -151,7 +151,7 @@ final class RouterNet {
         }
 
         @Override
-        public Collection<NodeId> neighbors() {
+        public Collection<NodeId> neighbours() {
             return routers.keySet().stream().filter(this::isLinked).toList();
         }
     }

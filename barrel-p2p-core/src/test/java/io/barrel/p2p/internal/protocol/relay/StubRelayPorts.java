@@ -25,7 +25,7 @@ final class StubRelayPorts implements RelayPorts {
     }
 
     @Override
-    public Collection<NodeId> neighbors() {
+    public Collection<NodeId> neighbours() {
         return linked;
     }
 

@@ -7,7 +7,7 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.RecordingEffects;
-import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighbourUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Received;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Compare;
@@ -67,7 +67,7 @@ class HostileReplicaTests {
     }
 
     private Compare compareAtOnce() {
-        handle(new NeighborUp(EVIL));
+        handle(new NeighbourUp(EVIL));
         return (Compare) sent().orElseThrow();
     }
 
@@ -237,7 +237,7 @@ class HostileReplicaTests {
     void slowPeerHoldsTheSyncSlotForFiveMinutesAtMost() {
         replica.install(ReplicaTests.entries(100_000, 1));
         ReplicaMessage request = compareAtOnce();
-        handle(new NeighborUp(node("next")));
+        handle(new NeighbourUp(node("next")));
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 10; i++) {
             assertThat(outputs).doesNotContain(new RecordingEffects.Cancel(new ReplicaTimer.SessionTimeout()));
@@ -257,7 +257,7 @@ class HostileReplicaTests {
     @Test
     void queueOfNewNeighboursIsBounded() {
         for (int i = 0; i < 500; i++) {
-            handle(new NeighborUp(node("n" + i)));
+            handle(new NeighbourUp(node("n" + i)));
         }
         for (int i = 0; i < 500; i++) {
             now += 30_000;
@@ -276,7 +276,7 @@ class HostileReplicaTests {
         List<ReplicaEntry> entries = ReplicaTests.entries(random.nextInt(3_000), 1);
         victim.replica.install(entries);
         honest.replica.install(entries.subList(0, entries.size() / 2));
-        victim.handle(new NeighborUp(EVIL));
+        victim.handle(new NeighbourUp(EVIL));
         for (int i = 0; i < 200; i++) {
             int before = victim.outputs.size();
             List<RecordingEffects.Send> sends = victim.outputs(RecordingEffects.Send.class);
@@ -295,8 +295,8 @@ class HostileReplicaTests {
                 }
             }
         }
-        victim.handle(new ReplicaInput.NeighborDown(EVIL));
-        victim.handle(new NeighborUp(honest.id));
+        victim.handle(new ReplicaInput.NeighbourDown(EVIL));
+        victim.handle(new NeighbourUp(honest.id));
         net.run(Duration.ofSeconds(20));
         assertThat(victim.content()).isEqualTo(honest.content());
     }

@@ -154,7 +154,7 @@ class LwwMapTests {
         b.skew = 90_000;
         net.loss = 1;
         b.put("k", "v");
-        a.handle(new ReplicaInput.NeighborUp(b.id));
+        a.handle(new ReplicaInput.NeighbourUp(b.id));
         net.run(SECOND);
         assertThat(a.get("k")).isEqualTo("nothing");
         assertThat(a.replica.refused()).isEqualTo(1);

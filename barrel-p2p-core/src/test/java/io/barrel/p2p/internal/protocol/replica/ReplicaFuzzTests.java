@@ -46,8 +46,8 @@ class ReplicaFuzzTests {
             now += random.nextInt(4) == 0 ? random.nextInt(60_000) : 0;
             NodeId peer = random.any(PEERS);
             ReplicaInput input = switch (random.nextInt(8)) {
-                case 0 -> new ReplicaInput.NeighborUp(peer);
-                case 1 -> new ReplicaInput.NeighborDown(peer);
+                case 0 -> new ReplicaInput.NeighbourUp(peer);
+                case 1 -> new ReplicaInput.NeighbourDown(peer);
                 case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
                 case 3 -> new ReplicaInput.Put(entry(random));
                 case 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));

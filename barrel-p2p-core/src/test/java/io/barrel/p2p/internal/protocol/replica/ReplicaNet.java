@@ -134,9 +134,9 @@ final class ReplicaNet {
         }
 
         void handle(ReplicaInput input) {
-            if (input instanceof ReplicaInput.NeighborUp up) {
+            if (input instanceof ReplicaInput.NeighbourUp up) {
                 neighbours.add(up.peer());
-            } else if (input instanceof ReplicaInput.NeighborDown down) {
+            } else if (input instanceof ReplicaInput.NeighbourDown down) {
                 neighbours.remove(down.peer());
             } else if (input instanceof ReplicaInput.Received received) {
                 entriesReceived += SyncMessages.entryCount(received.message());
@@ -286,7 +286,7 @@ final class ReplicaNet {
     void stop(Node node) {
         node.off = true;
         nodes.remove(node.id);
-        nodes.values().forEach(other -> other.handle(new ReplicaInput.NeighborDown(node.id)));
+        nodes.values().forEach(other -> other.handle(new ReplicaInput.NeighbourDown(node.id)));
     }
 
     /** A node with a bare replica. */
@@ -304,13 +304,13 @@ final class ReplicaNet {
     }
 
     void link(Node a, Node b) {
-        a.handle(new ReplicaInput.NeighborUp(b.id));
-        b.handle(new ReplicaInput.NeighborUp(a.id));
+        a.handle(new ReplicaInput.NeighbourUp(b.id));
+        b.handle(new ReplicaInput.NeighbourUp(a.id));
     }
 
     void unlink(Node a, Node b) {
-        a.handle(new ReplicaInput.NeighborDown(b.id));
-        b.handle(new ReplicaInput.NeighborDown(a.id));
+        a.handle(new ReplicaInput.NeighbourDown(b.id));
+        b.handle(new ReplicaInput.NeighbourDown(a.id));
     }
 
     void run(Duration time) {

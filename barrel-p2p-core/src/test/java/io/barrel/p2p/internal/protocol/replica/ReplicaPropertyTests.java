@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Delta;
-import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighbourUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaNet.Node;
 import io.barrel.p2p.property.Inputs;
 import io.barrel.p2p.property.Property;
@@ -123,7 +123,7 @@ class ReplicaPropertyTests {
             one.replica.install(List.of(entry));
         }
         long travelling = travelling(a, b);
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofSeconds(20));
         assertThat(a.content()).isEqualTo(b.content());
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());

@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.RecordingEffects.Cancel;
 import io.barrel.p2p.internal.protocol.RecordingEffects.Schedule;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Delta;
-import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighbourUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Put;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Compare;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Differences;
@@ -145,7 +145,7 @@ class ReplicaTests {
         List<ReplicaEntry> entries = entries(10_000, 1);
         a.replica.install(entries);
         b.replica.install(entries);
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(SECOND);
         assertThat(net.messages).hasSize(2);
         assertThat(net.messages.get(0)).isInstanceOf(Compare.class);
@@ -159,7 +159,7 @@ class ReplicaTests {
         Node a = net.bare("a");
         Node b = net.bare("b");
         b.replica.install(entries(20_000, 1));
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofSeconds(5));
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());
         assertThat(a.entriesReceived).isEqualTo(20_000);
@@ -171,7 +171,7 @@ class ReplicaTests {
         Node a = net.bare("a");
         Node b = net.bare("b");
         a.replica.install(entries(20_000, 1));
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofSeconds(5));
         assertThat(b.replica.digest()).isEqualTo(a.replica.digest());
         assertThat(a.entriesSent).isEqualTo(20_000);
@@ -191,7 +191,7 @@ class ReplicaTests {
         }
         a.replica.install(large.subList(0, 25));
         b.replica.install(large.subList(15, 40));
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(SECOND);
         assertThat(a.replica.size()).isEqualTo(40);
         assertThat(b.replica.digest()).isEqualTo(a.replica.digest());
@@ -203,7 +203,7 @@ class ReplicaTests {
     void neighbourIsSyncedWithOncePerPeriod() {
         Node a = net.bare("a");
         Node b = net.bare("b");
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofHours(1));
         assertThat(a.replica.sessionsCompleted()).isBetween(60L * 2 * 4 / 5, 60L * 2 * 4 / 3 + 2);
         assertThat(a.outputs(Schedule.class).stream()
@@ -232,7 +232,7 @@ class ReplicaTests {
         Node a = net.bare("a");
         List<Node> others =
                 IntStream.range(0, 5).mapToObj(i -> net.bare("n" + i)).toList();
-        others.forEach(other -> a.handle(new NeighborUp(other.id)));
+        others.forEach(other -> a.handle(new NeighbourUp(other.id)));
         assertThat(a.outputs(RecordingEffects.Send.class)).hasSize(1);
         net.run(SECOND);
         assertThat(a.outputs(RecordingEffects.Send.class))
@@ -252,7 +252,7 @@ class ReplicaTests {
         net.run(SECOND);
         a.replica.install(List.of(entry("k", 1, "v")));
         b.outputs.clear();
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofMillis(400));
         assertThat(b.content()).containsKey("k");
         assertThat(c.content()).doesNotContainKey("k");
@@ -268,8 +268,8 @@ class ReplicaTests {
     void silentPeerTimesOutAfter30SecondsAndTheNextSyncStarts() {
         Node a = net.bare("a");
         Node b = net.bare("b");
-        a.handle(new NeighborUp(node("silent")));
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(node("silent")));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofMillis(29_999));
         assertThat(a.replica.sessionsCompleted()).isZero();
         net.run(Duration.ofMillis(10));
@@ -280,11 +280,11 @@ class ReplicaTests {
     void lostNeighbourEndsTheSync() {
         Node a = net.bare("a");
         Node b = net.bare("b");
-        a.handle(new NeighborUp(node("silent")));
-        a.handle(new NeighborUp(node("gone")));
-        a.handle(new NeighborUp(b.id));
-        a.handle(new ReplicaInput.NeighborDown(node("gone")));
-        a.handle(new ReplicaInput.NeighborDown(node("silent")));
+        a.handle(new NeighbourUp(node("silent")));
+        a.handle(new NeighbourUp(node("gone")));
+        a.handle(new NeighbourUp(b.id));
+        a.handle(new ReplicaInput.NeighbourDown(node("gone")));
+        a.handle(new ReplicaInput.NeighbourDown(node("silent")));
         net.run(SECOND);
         assertThat(a.outputs(RecordingEffects.Send.class))
                 .extracting(RecordingEffects.Send::to)
@@ -299,7 +299,7 @@ class ReplicaTests {
         Node a = net.bare("a", noBad, 100);
         Node b = net.bare("b");
         b.replica.install(List.of(entry("bad", 1, "x"), entry("good", 1, "x")));
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(SECOND);
         assertThat(a.outputs(Refused.class))
                 .containsExactly(new Refused(b.id, entry("bad", 1, "x"), ReplicaPolicy.Refusal.MALFORMED));

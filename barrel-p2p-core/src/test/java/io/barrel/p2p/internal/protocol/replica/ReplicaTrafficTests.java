@@ -4,7 +4,7 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.bytes;
 import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighbourUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaNet.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ class ReplicaTrafficTests {
         if (newerHere || newerThere) {
             (newerHere ? a : b).replica.install(List.of(entry(count / 2, 2)));
         }
-        a.handle(new NeighborUp(b.id));
+        a.handle(new NeighbourUp(b.id));
         net.run(Duration.ofSeconds(1));
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);

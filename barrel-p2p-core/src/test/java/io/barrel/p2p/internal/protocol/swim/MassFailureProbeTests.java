@@ -22,13 +22,13 @@ class MassFailureProbeTests extends RosterFixture {
         for (int i = 0; i < MEMBERS; i++) {
             self.deliver(node("m" + i), RosterNet.alive("m" + i, INCARNATION, 0));
         }
-        List.of(A, B, C).forEach(peer -> self.handle(new RosterInput.NeighborUp(peer)));
+        List.of(A, B, C).forEach(peer -> self.handle(new RosterInput.NeighbourUp(peer)));
         millis(1_000);
         self.outputs.clear();
     }
 
     private void lose(NodeId peer, DownReason reason) {
-        self.handle(new RosterInput.NeighborDown(peer, reason, false));
+        self.handle(new RosterInput.NeighbourDown(peer, reason, false));
     }
 
     private List<NodeId> dialled() {

@@ -33,11 +33,11 @@ class RosterLifecycleTests extends RosterFixture {
     private static final NodeId NEIGHBOUR = node("neighbour");
 
     private void isolate() {
-        self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.NODEDOWN, false));
+        self.handle(new RosterInput.NeighbourDown(NEIGHBOUR, DownReason.NODEDOWN, false));
     }
 
     private void back() {
-        self.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
     }
 
     private static MemberEntry dead(NodeId accuser) {
@@ -161,7 +161,7 @@ class RosterLifecycleTests extends RosterFixture {
                 new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null);
         late.roster.install(RosterReplica.entries(List.of(announced), EPOCH + net.now));
         late.handle(new RosterInput.Start());
-        late.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        late.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
         assertThat(late.broadcastEntries()).isEmpty();
         assertThat(late.status(late.id)).isEqualTo(MemberStatus.ALIVE);
     }
@@ -295,7 +295,7 @@ class RosterLifecycleTests extends RosterFixture {
             }
         }
         Node other = net.start("other");
-        other.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        other.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
         deliverShuffled(self, updates, seed);
         deliverShuffled(other, updates, seed + 1_000);
         for (int member = 0; member < 5; member++) {

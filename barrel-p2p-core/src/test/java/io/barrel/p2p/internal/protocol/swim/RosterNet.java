@@ -145,7 +145,7 @@ final class RosterNet {
 
         void lose(NodeId peer) {
             linked.remove(peer);
-            handle(new RosterInput.NeighborDown(peer, DownReason.NODEDOWN, false));
+            handle(new RosterInput.NeighbourDown(peer, DownReason.NODEDOWN, false));
         }
 
         <T> List<T> outputs(Class<T> type) {
@@ -329,7 +329,7 @@ final class RosterNet {
 
     private static void up(Node node, Node peer) {
         node.handle(new RosterInput.Linked(peer.id, peer.incarnation));
-        node.handle(new RosterInput.NeighborUp(peer.id));
+        node.handle(new RosterInput.NeighbourUp(peer.id));
     }
 
     /** Both ends lose the link; what each may still do is up to it. */

@@ -54,7 +54,7 @@ class RosterPropertyTests {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node self = net.start("self");
-        self.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
         for (int i = 0; i < 120; i++) {
             step(random, self);
             if (random.nextInt(3) == 0) {
@@ -62,7 +62,7 @@ class RosterPropertyTests {
             }
         }
         self.handle(new RosterInput.Start());
-        self.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
         net.run(Duration.ofSeconds(90));
 
         check(self);
@@ -83,10 +83,10 @@ class RosterPropertyTests {
         switch (random.nextInt(16)) {
             case 0 -> self.linked.add(peer);
             case 1 -> self.handle(new RosterInput.Linked(peer, INCARNATION + random.nextInt(3)));
-            case 2 -> self.handle(new RosterInput.NeighborUp(random.nextBoolean() ? peer : NEIGHBOUR));
+            case 2 -> self.handle(new RosterInput.NeighbourUp(random.nextBoolean() ? peer : NEIGHBOUR));
             case 3 -> self.lose(peer);
             case 4 -> self.lose(NEIGHBOUR);
-            case 5 -> self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.DROPPED, false));
+            case 5 -> self.handle(new RosterInput.NeighbourDown(NEIGHBOUR, DownReason.DROPPED, false));
             case 6 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));
             case 7 -> {
                 if (random.nextInt(4) == 0) {
@@ -230,7 +230,7 @@ class RosterPropertyTests {
     private static void deliverShuffled(RosterNet net, Node node, List<MemberEntry> updates, long seed) {
         List<MemberEntry> shuffled = new ArrayList<>(updates);
         Collections.shuffle(shuffled, new Random(seed));
-        node.handle(new RosterInput.NeighborUp(NEIGHBOUR));
+        node.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
         for (MemberEntry entry : shuffled) {
             node.deliver(author(entry), entry);
             net.run(Duration.ofMillis(entry.since() % 300));

@@ -64,11 +64,11 @@ class RosterReplicaFuzzTests {
             case 0 -> {
                 self.linked.add(peer);
                 self.handle(new RosterInput.Linked(peer, timestamp(EPOCH - 10_000) + random.nextInt(3)));
-                self.handle(new RosterInput.NeighborUp(peer));
+                self.handle(new RosterInput.NeighbourUp(peer));
             }
             case 1 -> {
                 self.linked.remove(peer);
-                self.handle(new RosterInput.NeighborDown(
+                self.handle(new RosterInput.NeighbourDown(
                         peer, random.any(List.of(DownReason.values())), random.any(List.of(false, true))));
             }
             case 2 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));

@@ -36,7 +36,7 @@ class SuspicionTests extends RosterFixture {
     @EnumSource(value = DownReason.class, mode = EnumSource.Mode.EXCLUDE, names = "NODEDOWN")
     void churnOfTheActiveViewChangesNoStatus(DownReason reason) {
         know();
-        self.handle(new RosterInput.NeighborDown(X, reason, false));
+        self.handle(new RosterInput.NeighbourDown(X, reason, false));
         millis(30_000);
         assertThat(self.status(X)).isEqualTo(MemberStatus.ALIVE);
         assertThat(self.broadcastEntries()).isEmpty();
@@ -54,7 +54,7 @@ class SuspicionTests extends RosterFixture {
     void peerThatIsLinkedAgainIsNotAccused() {
         know();
         self.linked.add(X);
-        self.handle(new RosterInput.NeighborDown(X, DownReason.NODEDOWN, false));
+        self.handle(new RosterInput.NeighbourDown(X, DownReason.NODEDOWN, false));
         assertThat(self.broadcastEntries()).isEmpty();
     }
 

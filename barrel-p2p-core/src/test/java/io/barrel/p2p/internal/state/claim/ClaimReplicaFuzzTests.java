@@ -101,8 +101,8 @@ class ClaimReplicaFuzzTests {
                                 INCARNATION + random.nextInt(3), random.nextBoolean(), random.nextBoolean()));
                 yield new StateInput.MemberChanged(peer);
             }
-            case 3 -> new ReplicaInput.NeighborUp(peer);
-            case 4 -> new ReplicaInput.NeighborDown(peer);
+            case 3 -> new ReplicaInput.NeighbourUp(peer);
+            case 4 -> new ReplicaInput.NeighbourDown(peer);
             case 5 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 6, 7 -> new ReplicaInput.Delta(node, List.of(entry(random)));
             case 8, 9 -> new StateInput.WakeUp();

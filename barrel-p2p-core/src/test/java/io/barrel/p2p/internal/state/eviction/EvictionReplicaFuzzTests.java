@@ -98,7 +98,7 @@ class EvictionReplicaFuzzTests {
                 roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
-            case 4 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
+            case 4 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 5 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 6, 7 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 8 -> new StateInput.WakeUp();

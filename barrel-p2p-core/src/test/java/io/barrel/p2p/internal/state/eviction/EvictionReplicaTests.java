@@ -194,7 +194,7 @@ class EvictionReplicaTests {
                                 .result()
                                 .outcome())
                         .isEqualTo(CommandResult.Outcome.REFUSED));
-        handle(new ReplicaInput.NeighborUp(OTHER));
+        handle(new ReplicaInput.NeighbourUp(OTHER));
         assertThat(evict("d"))
                 .filteredOn(StateOutput.CommandCompleted.class::isInstance)
                 .singleElement()

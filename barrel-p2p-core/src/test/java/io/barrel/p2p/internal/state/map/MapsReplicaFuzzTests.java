@@ -114,8 +114,8 @@ class MapsReplicaFuzzTests {
     private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
         NodeId peer = NODES.get(1 + random.nextInt(2));
         return switch (random.nextInt(10)) {
-            case 0 -> new ReplicaInput.NeighborUp(peer);
-            case 1 -> new ReplicaInput.NeighborDown(peer);
+            case 0 -> new ReplicaInput.NeighbourUp(peer);
+            case 1 -> new ReplicaInput.NeighbourDown(peer);
             case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 3, 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 5 -> {

@@ -163,7 +163,7 @@ class MapsReplicaTests {
 
     /** A node compares its maps with those of another one. */
     private static void compare(Node leader, Node peer) {
-        leader.handle(new ReplicaInput.NeighborUp(peer.name));
+        leader.handle(new ReplicaInput.NeighbourUp(peer.name));
         Node from = leader;
         Node to = peer;
         for (RecordingEffects.Send sent = from.sent(); sent != null; sent = from.sent()) {
@@ -175,7 +175,7 @@ class MapsReplicaTests {
             to = from;
             from = responder;
         }
-        leader.handle(new ReplicaInput.NeighborDown(peer.name));
+        leader.handle(new ReplicaInput.NeighbourDown(peer.name));
     }
 
     private void sweep() {

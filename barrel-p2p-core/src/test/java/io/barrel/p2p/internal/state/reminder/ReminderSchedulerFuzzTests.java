@@ -134,7 +134,7 @@ class ReminderSchedulerFuzzTests {
                 roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
-            case 6 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
+            case 6 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8 -> new ReplicaInput.Delta(peer, List.of(entry(random, topic, name)));
             case 9 -> {

@@ -82,8 +82,8 @@ class RevocationReplicaFuzzTests {
 
     private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
         return switch (random.nextInt(6)) {
-            case 0 -> new ReplicaInput.NeighborUp(PEER);
-            case 1 -> new ReplicaInput.NeighborDown(PEER);
+            case 0 -> new ReplicaInput.NeighbourUp(PEER);
+            case 1 -> new ReplicaInput.NeighbourDown(PEER);
             case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 3 -> new ReplicaInput.Delta(PEER, List.of(entry(random), entry(random)));
             default ->

@@ -143,7 +143,7 @@ class ScheduleReplicaFuzzTests {
                 roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
-            case 6 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
+            case 6 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8, 9 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 10 -> {

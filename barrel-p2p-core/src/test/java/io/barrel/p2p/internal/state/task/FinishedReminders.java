@@ -183,8 +183,8 @@ class FinishedReminders {
         // Their sweeps are half a period apart, so that they differ as much as they can.
         first.replica.handle(new ReplicaInput.Delta(first.name, List.of(finished(-1))), now);
         now += 30_000;
-        first.replica.handle(new ReplicaInput.NeighborUp(second.name), now);
-        second.replica.handle(new ReplicaInput.NeighborUp(first.name), now);
+        first.replica.handle(new ReplicaInput.NeighbourUp(second.name), now);
+        second.replica.handle(new ReplicaInput.NeighbourUp(first.name), now);
         SyncView view = first.replica.sync();
         System.out.println(
                 "hour, most tombstones, horizon in minutes at least, entries compared, MiB of heap for both");
