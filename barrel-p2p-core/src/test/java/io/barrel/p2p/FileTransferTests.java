@@ -351,7 +351,7 @@ class FileTransferTests extends LocalNodesTest {
         return task;
     }
 
-    /** Release e3651f1 names a partial file by the checksum alone. */
+    /** Release 2 names a partial file by the checksum alone. */
     @Test
     void longestPartialFileIsResumed() throws IOException, NoSuchAlgorithmException {
         accept(LENGTH, received::add);

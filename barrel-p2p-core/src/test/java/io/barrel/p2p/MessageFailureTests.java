@@ -77,16 +77,16 @@ class MessageFailureTests extends MessagesTest {
     @Test
     void callerGetsTheErrorPayloadOfTheHandler() {
         two();
-        handling().handle("told", message -> {
+        handling().handle("coded", message -> {
             throw new ErrorPayloadException(new IllegalStateException("no price"), message.payload());
         });
 
-        assertThat(failure(request("told", "why"))).isInstanceOfSatisfying(RemoteErrorException.class, failure -> {
+        assertThat(failure(request("coded", "why"))).isInstanceOfSatisfying(RemoteErrorException.class, failure -> {
             assertThat(failure.error()).isEqualTo(IllegalStateException.class.getName());
             assertThat(failure).hasMessageContaining("IllegalStateException: no price");
             assertThat(text(failure.payload())).isEqualTo("why");
         });
-        assertThat(failure(request("told", "x".repeat(ErrorPayloadException.MAX_PAYLOAD + 1))))
+        assertThat(failure(request("coded", "x".repeat(ErrorPayloadException.MAX_PAYLOAD + 1))))
                 .isInstanceOfSatisfying(
                         RemoteErrorException.class,
                         failure -> assertThat(failure.payload().hasRemaining()).isFalse());
@@ -96,7 +96,7 @@ class MessageFailureTests extends MessagesTest {
         return failure(stage) instanceof RemoteErrorException remote ? remote.error() : "no error of the handler";
     }
 
-    /** Tells a word of its own. */
+    /** Has an error code of its own. */
     private static final class Coded extends RuntimeException implements CodedException {
 
         private static final long serialVersionUID = 1L;

@@ -72,7 +72,7 @@ final class ReleasedNodeMain {
             case "pins" -> pins(node);
             case "revoked" -> Boolean.toString(node.revocations().isRevoked(NodeId.of(command[1])));
             case "services" -> String.join(",", node.services().services());
-            case "heard" -> Boolean.toString(received.contains(command[1]));
+            case "received" -> Boolean.toString(received.contains(command[1]));
             case "publish" -> {
                 result(node.gossip().publish("news", bytes(command[1])));
                 yield "published";

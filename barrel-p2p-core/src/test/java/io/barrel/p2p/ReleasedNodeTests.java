@@ -255,7 +255,7 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .handle(
                         "through",
                         message -> node.p2p.messaging().request(OLD, "echo", message.payload(), LONG_AWAIT_TIMEOUT));
-        node.p2p.messaging().handle("told", message -> {
+        node.p2p.messaging().handle("coded", message -> {
             throw new ErrorPayloadException(new IllegalStateException("sold out"), message.payload());
         });
         node.p2p.services().register("service of " + node.name, Map.of(), echo);
@@ -288,7 +288,7 @@ class ReleasedNodeTests extends LocalNodesTest {
             String text = "text " + ++messages;
             node.p2p.gossip().publish("news", bytes(text), Map.of("traceparent", "00-1-2-01"));
             await().atMost(LONG_AWAIT_TIMEOUT)
-                    .until(() -> old.request("heard:" + text).equals("true"));
+                    .until(() -> old.request("received:" + text).equals("true"));
             String large = text + LARGE;
             assertThat(old.request("request:" + node.name + ":" + large).equals(large))
                     .isTrue();
@@ -300,7 +300,7 @@ class ReleasedNodeTests extends LocalNodesTest {
             assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), LONG_AWAIT_TIMEOUT))
                     .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
-            assertThat(old.request("failure:" + node.name + ":told")).contains("IllegalStateException: sold out");
+            assertThat(old.request("failure:" + node.name + ":coded")).contains("IllegalStateException: sold out");
             assertThat(old.request("call:service of " + node.name + ":" + text)).isEqualTo(text);
             assertThat(node.p2p.services().call("service of " + OLD, bytes(text), LONG_AWAIT_TIMEOUT))
                     .succeedsWithin(LONG_AWAIT_TIMEOUT)

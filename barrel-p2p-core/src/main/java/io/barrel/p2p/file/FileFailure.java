@@ -15,6 +15,6 @@ public enum FileFailure {
     HANDLER_FAILED,
     /** The receiver could not store the file. Its handler was not called. */
     DISK_FAILED,
-    /** The receiver gave no reason, as release e3651f1 when its handler or its disk fails, or one that this version does not know. */
+    /** The receiver gave no reason, as release 2 when its handler or its disk fails, or one that this version does not know. */
     UNKNOWN
 }

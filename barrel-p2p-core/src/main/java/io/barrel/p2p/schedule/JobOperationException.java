@@ -22,8 +22,8 @@ public final class JobOperationException extends RuntimeException {
         RUNNING("it is running at the moment"),
         /** No run is in progress. */
         NOT_RUNNING("it is not running at the moment"),
-        /** A node of the release e3651f1 would ignore the operation. */
-        EARLIER_RELEASE("a node of the release e3651f1 would ignore that; update or stop that node first"),
+        /** A node of release 2 would ignore the operation. */
+        EARLIER_RELEASE("a node of an earlier release would ignore that; update or stop that node first"),
         /** A node has the job. */
         DECLARED("a node has the job; remove it from the code first, or pause it");
 

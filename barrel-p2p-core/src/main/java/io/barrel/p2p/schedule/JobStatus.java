@@ -69,7 +69,7 @@ public final class JobStatus {
     }
 
     /**
-     * The nodes of the release e3651f1 that have got the job since it was paused. When one of them becomes responsible for
+     * The nodes of release 2 that have got the job since it was paused. When one of them becomes responsible for
      * it, the pause ends. Empty if the job is not paused.
      */
     public List<NodeId> pauseIgnoredBy() {

@@ -69,7 +69,7 @@ public interface Schedules {
      * Interrupts the run of a job, on whichever node it is. The attempt counts as failed, so the next one follows unless
      * the job is paused.
      *
-     * @return completes and fails as {@link #runNow}; refused if the job is not running, or runs on a node of e3651f1
+     * @return completes and fails as {@link #runNow}; refused if the job is not running, or runs on a node of release 2
      */
     default CompletionStage<Void> interrupt(String name) {
         throw new UnsupportedOperationException("interrupt");
@@ -79,7 +79,7 @@ public interface Schedules {
      * Prevents all nodes from starting runs and retries of a job until {@link #resume}, also after restarts. A run in
      * progress continues. Idempotent.
      *
-     * @return completes and fails as {@link #runNow}; refused while a node of e3651f1 has the job
+     * @return completes and fails as {@link #runNow}; refused while a node of release 2 has the job
      */
     default CompletionStage<Void> pause(String name) {
         throw new UnsupportedOperationException("pause");

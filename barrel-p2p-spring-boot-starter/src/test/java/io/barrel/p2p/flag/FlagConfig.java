@@ -40,7 +40,7 @@ public final class FlagConfig implements PartConfig {
         }
 
         /**
-         * Makes it.
+         * Creates a configuration.
          *
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the property, its value and the range
          */

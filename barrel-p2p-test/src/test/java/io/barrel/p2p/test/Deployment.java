@@ -45,7 +45,7 @@ final class Deployment implements SimProtocols.Listener {
     private int sides;
 
     /**
-     * Creates it without nodes.
+     * Creates a deployment without nodes.
      *
      * @param handlers whether the nodes handle reminders
      * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sequences that the {@link DeploymentScenario} has found. In the first three, release e3651f1 deletes entries. */
+/** Sequences that the {@link DeploymentScenario} has found. In the first three, release 2 deletes entries. */
 class DeploymentSimTests {
 
     private static final String MAP = "settings";

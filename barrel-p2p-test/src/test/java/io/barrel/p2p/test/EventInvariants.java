@@ -58,7 +58,7 @@ class EventInvariants implements SimProtocols.Listener {
         boolean same = reported == member.status()
                 || (!isPresent(reported) && !member.status().isPresent());
         if (!member.node().equals(name(node)) && !same) {
-            violation(node, "told of " + member.node() + " as " + reported + " and shows it as " + member.status());
+            violation(node, "reported " + member.node() + " as " + reported + " and shows it as " + member.status());
         }
     }
 
@@ -94,7 +94,7 @@ class EventInvariants implements SimProtocols.Listener {
     private void become(int node, NodeEvent event, NodeId member, MemberStatus status, MemberStatus... from) {
         MemberStatus was = members(node).put(member, status);
         if (was == null || !List.of(from).contains(was)) {
-            violation(node, "tells " + event + ", and told of it as " + was + " before");
+            violation(node, "reports " + event + ", and reported it as " + was + " before");
         }
     }
 
@@ -102,7 +102,7 @@ class EventInvariants implements SimProtocols.Listener {
         boolean was = Boolean.TRUE.equals(
                 services.computeIfAbsent(node, key -> new HashMap<>()).put(service + " of " + by, after));
         if (was != before) {
-            violation(node, "tells " + event + ", and it was " + (was ? "offered" : "not offered") + " before");
+            violation(node, "reports " + event + ", and it was " + (was ? "offered" : "not offered") + " before");
         }
     }
 
@@ -112,7 +112,7 @@ class EventInvariants implements SimProtocols.Listener {
                 StandardCharsets.UTF_8.decode(broadcast.payload().duplicate()).toString();
         int times = received.computeIfAbsent(node, key -> new HashMap<>()).merge(text, 1, Integer::sum);
         if (times > 1) {
-            violation(node, "heard " + text + " " + times + " times");
+            violation(node, "received " + text + " " + times + " times");
         }
     }
 

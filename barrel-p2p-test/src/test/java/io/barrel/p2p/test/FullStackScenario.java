@@ -213,7 +213,7 @@ class FullStackScenario extends FaultScenario {
             for (String text : texts) {
                 int deliveries = invariants.received(index, text);
                 if (deliveries != 1) {
-                    faults.add("n" + index + " heard " + text + " " + deliveries + " times");
+                    faults.add("n" + index + " received " + text + " " + deliveries + " times");
                 }
             }
         }

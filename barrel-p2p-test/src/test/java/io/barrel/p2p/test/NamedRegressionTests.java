@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  *   <li>FORWARD_JOIN sent to a peer just evicted: {@code
  *       HyParViewTests.unknownEdgeIsAnsweredOncePerPeriodAndOnlyForWalks}, and {@code
  *       evictedPeerIsSentToTheNewcomerAndLearnsOfItThroughDisconnect}
- *   <li>restarted peer with the same key is not heard again: {@code
+ *   <li>restarted peer with the same key is not reachable again: {@code
  *       OverlayTests.nodeThatRestartsBeforeItsCrashIsNoticedIsReachableAgain}, {@code
  *       LinkTableTests.newerIncarnationEndsTheOldLinkFirst}
  *   <li>simultaneous dial leaves zero or two links: {@code LinkTableTests.crossingDialsKeepTheDialOfTheSmallerName}, {@code

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record WorkDirectory(Path path) implements AutoCloseable {
 
-    /** Creates one. */
+    /** Creates a directory. */
     public static WorkDirectory create() throws IOException {
         return new WorkDirectory(Files.createTempDirectory("barrel-p2p-bench"));
     }

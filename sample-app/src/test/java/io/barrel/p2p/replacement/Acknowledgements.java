@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the clients were told, kept outside the cluster. The empty value stands for a removal. Any thread. */
+/** What was acknowledged to the clients, kept outside the cluster. The empty value stands for a removal. Any thread. */
 final class Acknowledgements {
 
     /** For each name the value acknowledged last, and those sent since without an acknowledgement, which may or may not hold. */

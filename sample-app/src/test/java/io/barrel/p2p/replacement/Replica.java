@@ -113,7 +113,7 @@ final class Replica extends NodeProcess {
         return Integer.parseInt(send(request("/entries-in-runner")).body());
     }
 
-    /** Whether its application was told that another replica has left. */
+    /** Whether its application was notified that another replica has left. */
     boolean sawLeaveOf(Replica other) throws IOException, InterruptedException {
         return send(request("/left")).body().lines().anyMatch(other.name::equals);
     }

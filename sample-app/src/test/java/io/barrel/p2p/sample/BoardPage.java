@@ -18,7 +18,7 @@ final class BoardPage extends Page {
         super(browser);
     }
 
-    /** Opens that of a node and waits for what the node tells first. */
+    /** Opens that of a node and waits for the node's first response. */
     void open(NodeProcess node) {
         browser.open(node.page());
         assertNamesItsIcon();

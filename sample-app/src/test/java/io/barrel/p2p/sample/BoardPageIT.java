@@ -295,7 +295,7 @@ class BoardPageIT extends BrowserTest {
 
         awaitPage(() -> assertThat(page.status()).isEqualTo("Live"));
         assertThat(page.isAsItWasOpened()).isTrue();
-        assertThat(page.posts()).as("what this run of the node heard").isEmpty();
+        assertThat(page.posts()).as("what this run of the node received").isEmpty();
         assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_"));
     }
 

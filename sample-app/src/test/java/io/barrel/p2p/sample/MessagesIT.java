@@ -87,7 +87,7 @@ class MessagesIT {
                     assertThat(suspicion.outcome()).isEqualTo("confirmed");
                     assertThat(suspicion.ended()).isNotNull();
                 });
-                // Events are told after the list of members has changed.
+                // Events are published after the list of members has changed.
                 assertThat(board.events())
                         .anyMatch(event -> event.type().equals("member_down") && name.equals(event.node()));
             });

@@ -75,7 +75,7 @@ class OperationsIT {
         assertThat(board.at("/peers/active/0/node").asString()).isEqualTo(peer);
         assertThat(board.at("/connections/0/peer").asString()).isEqualTo(peer);
         assertThat(board.at("/connections/0/assurance").asString()).isEqualTo("identity");
-        // Events are told after the views have changed.
+        // Events are published after the views have changed.
         await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(readOnly.json("/api/board")
                                 .at("/events")

@@ -24,7 +24,7 @@ class PricesTests {
         assertThat(cents()).isBetween(720, 879);
         features.setSale(false);
         assertThat(cents()).isBetween(900, 1_099);
-        assertThat(feed.touches()).as("what the pages hear of").isEqualTo(2);
+        assertThat(feed.touches()).as("notifications of the pages").isEqualTo(2);
     }
 
     private int cents() {

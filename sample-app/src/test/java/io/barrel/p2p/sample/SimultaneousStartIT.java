@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ten nodes started at the same instant, all told of the same one. */
+/** Ten nodes started at the same instant, all with the same seed node. */
 @Tag("pre-release")
 class SimultaneousStartIT {
 

@@ -19,7 +19,7 @@ public final class HandlerRegistry {
 
     private record Local(MessageHandler handler, Predicate<NodeId> isSelf) {}
 
-    /** Creates it without handlers. */
+    /** Creates a registry without handlers. */
     public HandlerRegistry() {}
 
     /**

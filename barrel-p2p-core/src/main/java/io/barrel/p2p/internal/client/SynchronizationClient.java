@@ -39,7 +39,7 @@ public final class SynchronizationClient implements Synchronization, Capability 
                 throws InterruptedException, ExecutionException, TimeoutException;
     }
 
-    /** Creates it for a node, which is empty while it does not run. */
+    /** Creates a client for a node, which is empty while it does not run. */
     public SynchronizationClient(
             Supplier<Optional<? extends ClaimPort>> running,
             NotRunning notRunning,

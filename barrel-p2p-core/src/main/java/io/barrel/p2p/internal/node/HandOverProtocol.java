@@ -175,7 +175,7 @@ final class HandOverProtocol {
         proceed(now);
     }
 
-    /** A node of release 1538250 does not say what it has refused, so no receipt counts while the clock is wrong. */
+    /** A node of release 3 does not say what it has refused, so no receipt counts while the clock is wrong. */
     private void onStored(NodeId peer) {
         lacking.clear();
         // A key begins with the name of its map or topic, and a zero.

@@ -22,7 +22,7 @@ final class MembershipLifecycle {
     private boolean joined;
     private List<NodeId> formerNeighbours = List.of();
 
-    /** Creates it for a node that has not started yet. */
+    /** Creates the life cycle for a node that has not started yet. */
     MembershipLifecycle(
             MachineContext context,
             NodeOverlay overlay,

@@ -33,7 +33,7 @@ final class NodeGossip {
     private final Consumer<Broadcast> internalBroadcasts;
 
     /**
-     * Creates it without broadcasts.
+     * Creates the gossip layer without broadcasts.
      *
      * @param internalBroadcasts gets broadcasts of other nodes on internal topics, as a step of their own
      */

@@ -26,7 +26,7 @@ final class OriginValidator {
     private OptionalLong joinedAt = OptionalLong.empty();
 
     /**
-     * Creates it for a node that has not started yet.
+     * Creates a validator for a node that has not started yet.
      *
      * @param cacheAge how long peers keep broadcasts to pass them on
      */

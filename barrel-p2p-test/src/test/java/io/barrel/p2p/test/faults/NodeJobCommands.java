@@ -13,7 +13,7 @@ import java.util.Optional;
  * The commands of a node's process for jobs, one line each, and its output:
  *
  * <pre>
- * work                          working               (has a job from now on that runs each second, also for those that were missed)
+ * work                          working               (declares a job for each second, missed ones included)
  * event 1767225600000 ran n1@faults 1767225600000     (for which second)
  * </pre>
  */

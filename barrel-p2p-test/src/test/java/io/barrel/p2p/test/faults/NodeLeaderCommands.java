@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * campaign                      campaigning           (takes part in an election from now on)
- * wakes                         wakes 3 0             (how often the process was paused, and how often it took itself for the leader right after)
+ * wakes                         wakes 3 0             (pauses, and those after which it thought it was leader)
  * event 1767225600000 leads n1@faults 123456          (its fence)
  * event 1767225600000 yields n1@faults paused         (why)
  * </pre>

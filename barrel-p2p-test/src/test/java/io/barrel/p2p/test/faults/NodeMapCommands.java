@@ -13,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
  * The commands of a node's process for a map, one line each, and its output:
  *
  * <pre>
- * write a 8                     writing               (8 threads write a.0-0, a.0-1, a.1-0 and so on, each when the one before is acknowledged as stored)
- * missing a.0=17,a.1=16         missing 0             (how many of the keys a.0-0 to a.0-17 and a.1-0 to a.1-16 have no value)
+ * write a 8                     writing               (8 threads write a.0-0, a.0-1, a.1-0 …, awaiting each write)
+ * missing a.0=17,a.1=16         missing 0             (how many of a.0-0 to a.0-17 and a.1-0 to a.1-16 have no value)
  * event 1767225600000 stored n1@faults a.0-17
  * event 1767225600000 failed n1@faults disk_full      (the thread tries the same key again)
  * </pre>

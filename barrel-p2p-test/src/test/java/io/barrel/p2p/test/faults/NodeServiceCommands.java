@@ -35,14 +35,14 @@ import java.util.zip.CRC32C;
  * <pre>
  * register prices 50            registered 123456     (prices-0 to prices-49; System.nanoTime before the first)
  * withdraw prices 2             withdrawn             (prices-0 and prices-1 are offered no more)
- * registry                      registry 52 1a2b3c4d  (how many services of how many members are seen here, and a checksum of them)
+ * registry                      registry 52 1a2b3c4d  (how many services are seen here, and their checksum)
  * seen prices-0                 seen 123456           (when its registration was reported here; 0 if it was not)
- * offered n1@faults prices      offered 50 alive      (services of that member and prefix seen here, and then what the roster says of it)
+ * offered n1@faults prices      offered 50 alive      (services of that member and prefix, then its status)
  * call prices-0 1000            replied n1@faults     (a call of a service; the answer is who handled it)
- * request n2@faults who 1000    replied n2@faults     (a request to an address; or "replied !TIMEOUT", which is the failure)
+ * request n2@faults who 1000    replied n2@faults     (a request to an address; or "replied !TIMEOUT" on failure)
  * flood n2@faults stuck         flooded OVERLOADED    (more requests than may wait; how the first that failed did)
  * release                       released              (lets the handlers of "stuck" go on, now and from now on)
- * links                         links 3 8 1           (links of the active view, others, and those of both that go over other nodes)
+ * links                         links 3 8 1           (links of the active view, others, and relayed ones of both)
  * pending                       pending 0             (messages and requests of this node that are not completed)
  * </pre>
  *

@@ -193,7 +193,7 @@ final class ProcessCluster implements AutoCloseable {
             for (String text : texts) {
                 List<Integer> deliveryCounts = node.deliveries(text);
                 if (deliveryCounts.stream().anyMatch(wrong::test)) {
-                    faults.add(node.name() + " heard " + text + " " + deliveryCounts + " times");
+                    faults.add(node.name() + " received " + text + " " + deliveryCounts + " times");
                 }
             }
         }

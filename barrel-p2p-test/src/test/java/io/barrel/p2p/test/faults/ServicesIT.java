@@ -155,7 +155,7 @@ class ServicesIT {
                     .until(() -> doom(node, begin).size() == 1 + OF_ONE);
             List<String> reported = doom(node, begin);
             assertThat(reported.get(0))
-                    .as("first of what " + node.name() + " told")
+                    .as("first of what " + node.name() + " reported")
                     .isEqualTo("dead");
             assertThat(reported.subList(1, reported.size())).containsOnly("servicedown");
         }

@@ -23,7 +23,7 @@ public record Certificate(PrivateKey key, X509Certificate x509) {
 
     private static final Duration VALIDITY = Duration.ofDays(1);
 
-    /** Creates one that is valid today. */
+    /** Creates a certificate that is valid today. */
     public static Certificate fresh() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

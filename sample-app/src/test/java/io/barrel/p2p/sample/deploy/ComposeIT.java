@@ -117,7 +117,7 @@ class ComposeIT {
         assertThat(scrape.of("barrel_p2p_hyparview_peer_down_total"))
                 .filteredOn(sample -> "graceful".equals(sample.labels().get("reason")))
                 .filteredOn(sample -> sample.value() >= 1)
-                .as("the two others were told")
+                .as("the two others were notified")
                 .hasSize(2);
     }
 

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the files of the project that tell how to deploy it. */
+/** Reads the project's deployment files. */
 final class DeployFiles {
 
     /** The root of the project; tests run in the directory of their module. */

@@ -180,7 +180,7 @@ class KubernetesIT {
         }
     }
 
-    /** Those that the alert BarrelP2pAuthFailures would tell of, but for the ones of a machine that has no time for them. */
+    /** Those that the alert BarrelP2pAuthFailures would report, but for the ones of a machine that has no time for them. */
     private static double failedHandshakes(Container pod) {
         return pod.text("/actuator/prometheus")
                 .lines()

@@ -21,7 +21,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** The agent of Consul is a stub that knows nobody and remembers what it was told. */
+/** The agent of Consul is a stub that knows nobody and records its requests. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 class BothRegistriesTests {
 

@@ -17,7 +17,7 @@ public final class DelayScheduler {
     private final JoinableThreads threads;
     private @Nullable ScheduledThreadPoolExecutor executor;
 
-    /** Creates it without starting its thread. */
+    /** Creates a scheduler without starting its thread. */
     public DelayScheduler(String threadName) {
         this.threads = JoinableThreads.daemons(threadName);
     }

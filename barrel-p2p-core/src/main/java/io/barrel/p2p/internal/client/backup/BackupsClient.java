@@ -66,7 +66,7 @@ public final class BackupsClient implements Backups {
         void addTo(Importer importer) throws IOException;
     }
 
-    /** Creates it without touching a file. */
+    /** Creates a client without touching a file. */
     public BackupsClient(
             Supplier<Optional<? extends BackupPort>> running,
             MapsClient maps,

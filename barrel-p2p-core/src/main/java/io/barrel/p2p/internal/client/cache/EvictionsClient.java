@@ -69,7 +69,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     private volatile long stoppedAt;
 
     /**
-     * Creates it without caches.
+     * Creates a client without caches.
      *
      * @param running empty while no node runs
      * @param roster has the members that a node can ask after it has left

@@ -39,7 +39,7 @@ public final class Subscribers {
     private volatile ListenerScheduler scheduler = new ListenerScheduler(task -> {});
 
     /**
-     * Creates it without subscribers.
+     * Creates a registry without subscribers.
      *
      * @param config bounds of the queues
      * @param lost counts broadcasts that a subscriber was too slow for

@@ -21,7 +21,7 @@ final class ElectionLease {
     /** The fence of the seat, which changes when it is granted. */
     private @Nullable Fence seat;
 
-    /** Creates it; {@code onExpired} ends the leadership. */
+    /** Creates a lease; {@code onExpired} ends the leadership. */
     ElectionLease(
             String election, String group, Claims claims, Leases leases, LeaderVacancy vacancy, Runnable onExpired) {
         this.name = "election:" + election;

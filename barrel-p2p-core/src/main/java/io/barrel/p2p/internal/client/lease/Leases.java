@@ -62,7 +62,7 @@ public final class Leases implements Capability {
 
     private volatile boolean leaving;
 
-    /** Creates it without leases. */
+    /** Creates a registry without leases. */
     public Leases(
             LeaseConfig config,
             Scope scope,

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lock elections in which this node takes part: for the locks that it requests, and for those that its application
- * holds on any node. The latter keeps a node of e3651f1, which locks by leading, from succeeding a leader while the
+ * holds on any node. The latter keeps a node of release 2, which locks by leading, from succeeding a leader while the
  * lock is held. On the loop, except {@link #close}.
  */
 final class LockElections {
@@ -32,7 +32,7 @@ final class LockElections {
     /** How long a name that this node does not ask for is kept after its lock has ended. */
     private static final long STANDBY_MILLIS = 10_000;
 
-    /** Before the candidates of e3651f1, which have priority 0. */
+    /** Before the candidates of release 2, which have priority 0. */
     private static final CandidacyOptions OPTIONS =
             CandidacyOptions.builder().priority(1).build();
 

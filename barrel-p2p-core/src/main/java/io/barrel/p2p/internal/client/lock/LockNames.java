@@ -8,7 +8,7 @@ import java.util.Base64;
 /** Maps the lock names of applications to valid names of elections. */
 final class LockNames {
 
-    /** Nodes of e3651f1 hold a lock by leading the election with this prefix. */
+    /** Nodes of release 2 hold a lock by leading the election with this prefix. */
     private static final String PREFIX = "shedlock:";
 
     /** In bytes of UTF-8. */

@@ -168,7 +168,7 @@ final class RunningLocks implements LockContext {
         });
     }
 
-    /** Completes when a neighbour has stored an entry, or none can. Those of e3651f1 get it by the broadcast only. */
+    /** Completes when a neighbour has stored an entry, or none can. Those of release 2 get it by the broadcast only. */
     @SuppressWarnings("FutureReturnValueIgnored") // the stages do not fail
     private CompletableFuture<Void> copy(ByteBuffer entry) {
         List<NodeId> to = neighbours().stream().limit(COPIES).toList();

@@ -34,7 +34,7 @@ public final class MapLines implements EntryFormat {
     private final Map<String, ByteString> cleared = new HashMap<>();
     private final MapsClient maps;
 
-    /** Creates it for one export or import. */
+    /** Creates the format for one export or import. */
     public MapLines(MapsClient maps) {
         this.maps = maps;
     }

@@ -47,7 +47,7 @@ final class MapListenerDispatcher<K, V> {
     private volatile boolean suspended;
 
     /**
-     * Creates it without changes.
+     * Creates a dispatcher without changes.
      *
      * @param only null for a listener to all keys
      * @param executor calls the listener

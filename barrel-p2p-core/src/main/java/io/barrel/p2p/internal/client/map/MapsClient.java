@@ -60,7 +60,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private volatile @Nullable MapsView latest;
 
     /**
-     * Creates it without listeners.
+     * Creates a client without listeners.
      *
      * @param executor runs listeners, one task for each at most
      */

@@ -54,7 +54,7 @@ final class ActiveRuns {
     }
 
     /**
-     * Creates it.
+     * Creates a registry without runs.
      *
      * @param logPrefix begins the lines of the log, before the occurrence
      * @param key the structured key of the subject

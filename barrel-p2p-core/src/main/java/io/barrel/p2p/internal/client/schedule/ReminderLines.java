@@ -75,7 +75,7 @@ public final class ReminderLines implements EntryFormat {
 
     private final RemindersClient reminders;
 
-    /** Creates it with the client that checks imported reminders. */
+    /** Creates the format with the client that checks imported reminders. */
     public ReminderLines(RemindersClient reminders) {
         this.reminders = reminders;
     }

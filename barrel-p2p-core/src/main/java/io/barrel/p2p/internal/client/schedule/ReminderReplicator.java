@@ -35,7 +35,7 @@ public final class ReminderReplicator implements Capability {
     private final Supplier<List<NodeId>> neighbours;
     private final Messaging messaging;
 
-    /** Creates it; no handler is registered yet. */
+    /** Creates a replicator; no handler is registered yet. */
     public ReminderReplicator(
             Supplier<Optional<? extends StateGateway>> running,
             Supplier<List<NodeId>> neighbours,

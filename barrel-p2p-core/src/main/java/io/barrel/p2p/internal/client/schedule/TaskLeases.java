@@ -33,7 +33,7 @@ final class TaskLeases {
         static final RunLease NONE = new RunLease(Runnable::run, () -> true, () -> {}, () -> {});
     }
 
-    /** Creates it; {@code interrupt} interrupts the runs of a group. */
+    /** Creates a registry; {@code interrupt} interrupts the runs of a group. */
     TaskLeases(Leases leases, Consumer<ScheduleCommand> scheduler, Consumer<String> interrupt) {
         this.leases = leases;
         this.scheduler = scheduler;

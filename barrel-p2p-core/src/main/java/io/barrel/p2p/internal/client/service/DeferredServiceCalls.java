@@ -52,7 +52,7 @@ final class DeferredServiceCalls {
     private volatile boolean empty = true;
 
     /**
-     * Creates it without waiting calls.
+     * Creates a queue without waiting calls.
      *
      * @param mayBeKnownSoon whether a service may be known soon, so that its calls wait
      * @param nanos a clock that never goes back

@@ -39,7 +39,7 @@ public final class StreamAcceptor implements Capability {
     };
 
     /**
-     * Creates it without handlers.
+     * Creates an acceptor without handlers.
      *
      * @param running the running node; empty while none runs
      */

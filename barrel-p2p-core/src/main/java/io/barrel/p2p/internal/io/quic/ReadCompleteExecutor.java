@@ -36,7 +36,7 @@ final class ReadCompleteExecutor implements Executor {
     private long delayedAt;
     private Loop.@Nullable Cancellable delayedAck;
 
-    /** Creates it for the codecs whose read loop {@code readComplete} ends. */
+    /** Creates an executor for the codecs whose read loop {@code readComplete} ends. */
     ReadCompleteExecutor(Loop loop, Runnable readComplete) {
         this.loop = loop;
         this.readComplete = readComplete;

@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
  * token, which is sent only to the address it claims; at {@code maxPending} every first packet is dropped. Neither
  * keeps any state.
  *
- * <pre>token = HMAC-SHA-256(key, bucket ‖ port ‖ address ‖ dcid), truncated to 16 bytes ‖ bucket:4 ‖ original dcid</pre>
+ * <pre>token = HMAC-SHA-256(key, bucket ‖ port ‖ address ‖ dcid), first 16 bytes ‖ bucket:4 ‖ original dcid</pre>
  */
 final class RetryTokens implements QuicTokenHandler {
 

@@ -56,7 +56,7 @@ public final class RelayManager {
     }
 
     /**
-     * Creates it without links over other nodes.
+     * Creates a manager without links over other nodes.
      *
      * @param effects through which it acts
      */

@@ -55,7 +55,7 @@ public final class BroadcastCoalescer {
     private long fullAt = Long.MIN_VALUE;
 
     /**
-     * Creates it without entries.
+     * Creates a coalescer without entries.
      *
      * @param sink takes the broadcasts; must not call this coalescer
      */

@@ -16,7 +16,7 @@ public final class Incarnations {
     private long local;
     private long createdAtMillis;
 
-    /** Creates it for a state that starts now. */
+    /** Creates a tracker for a state that starts now. */
     public Incarnations(StatePorts ports) {
         this.ports = ports;
         this.local = ports.incarnation();

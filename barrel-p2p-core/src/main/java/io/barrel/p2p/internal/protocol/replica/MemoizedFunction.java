@@ -16,7 +16,7 @@ public final class MemoizedFunction<T, R> {
     private @Nullable T last;
     private @Nullable R result;
 
-    /** Creates it with an empty cache. Exceptions of the function are not cached. */
+    /** Creates a function with an empty cache. Exceptions of the function are not cached. */
     public MemoizedFunction(Function<T, R> function) {
         this.function = function;
     }

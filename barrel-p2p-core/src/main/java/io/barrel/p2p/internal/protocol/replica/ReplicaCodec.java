@@ -43,7 +43,7 @@ public final class ReplicaCodec {
 
     private static final int MAX_WANTED = EntryChunk.MAX_RANGES * DigestTree.MAX_LEAF;
 
-    /** Nodes of release e3651f1 infer removals from what a copy lacks, unless it says that it has missed all time. */
+    /** Nodes of release 2 infer removals from what a copy lacks, unless it says that it has missed all time. */
     private static final ReplicaProto.Gap GAP_OVER_ALL_TIME =
             ReplicaProto.Gap.newBuilder().setTo(ReplicaFrame.MAX_WALL_MILLIS).build();
 

@@ -19,7 +19,7 @@ final class ReplicaHistory {
     /** How often a node records that it runs. */
     static final long CHECKPOINT_MILLIS = 60_000;
 
-    /** Release e3651f1 keeps a record of 16 + 24 n bytes under the same key, and ignores one of this length. */
+    /** Release 2 keeps a record of 16 + 24 n bytes under the same key, and ignores one of this length. */
     private static final int BYTES = 6 * Long.BYTES;
 
     private final LongSupplier wallMillis;

@@ -25,7 +25,7 @@ public record SharedStoreConfig(
      */
     public record Policy(@Nullable OnConflict onConflict, boolean durableCommits) {}
 
-    /** Creates it with the default policy and a new view. */
+    /** Creates a configuration with the default policy and a new view. */
     public SharedStoreConfig(Supplier<SharedStore> stores, Duration reconcilePeriod) {
         this(stores, reconcilePeriod, () -> new Policy(null, true), new SharedStoreView());
     }

@@ -15,7 +15,7 @@ final class PendingCalls {
     private long wakeAt = Long.MAX_VALUE;
 
     /**
-     * Creates it without calls.
+     * Creates a table without calls.
      *
      * @param abandoned called with a call that timed out or was cancelled
      */

@@ -42,7 +42,7 @@ final class ServerSide {
     private final MemoryBackpressure backpressure;
 
     /**
-     * Creates it without messages.
+     * Creates the server side without messages.
      *
      * @param backpressure tracks the conversations whose messages were dropped for lack of memory
      * @param flush sends the queued frames of a conversation

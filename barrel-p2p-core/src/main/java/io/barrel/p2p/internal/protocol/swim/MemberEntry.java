@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason how the accuser noticed that
  * @param version of its software; null if it is not known
  * @param portClosed whether the accuser found its port closed; of a dead member: whether enough accusers did
- * @param prunes whether it drops the entries of departed members before their retention ends; releases up to 1538250 do not
+ * @param prunes whether it drops the entries of departed members before their retention ends; releases up to 3 do not
  */
 record MemberEntry(
         NodeId node,

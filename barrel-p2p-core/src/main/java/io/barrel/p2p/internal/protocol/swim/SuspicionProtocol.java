@@ -21,7 +21,7 @@ final class SuspicionProtocol {
     private final BooleanSupplier isolated;
 
     /**
-     * Creates it without suspicions.
+     * Creates the protocol without suspicions.
      *
      * @param isolated whether broadcasts reach no other node: this node has no neighbour, or has left
      * @param maxRttNanos the round-trip time of the slowest neighbour

@@ -14,7 +14,7 @@ public final class NodeTimers {
     private final Consumer<ProtocolTimer> onTimer;
     private final Map<ProtocolTimer, Loop.Cancellable> tasks = new HashMap<>();
 
-    /** Creates it without timers. {@code onTimer} is called on the loop. */
+    /** Creates a queue without timers. {@code onTimer} is called on the loop. */
     public NodeTimers(Loop loop, Consumer<ProtocolTimer> onTimer) {
         this.loop = loop;
         this.onTimer = onTimer;

@@ -70,7 +70,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
     }
 
     /**
-     * Creates it without changes.
+     * Creates a group commit without changes.
      *
      * @param hasWork whether the pending batch is to be written
      * @param lingerMillis how long it collects changes while nobody waits

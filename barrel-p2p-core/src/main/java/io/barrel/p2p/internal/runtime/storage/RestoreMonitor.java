@@ -30,7 +30,7 @@ final class RestoreMonitor {
     private Loop.@Nullable Cancellable next;
 
     /**
-     * Creates it; the store is not called yet.
+     * Creates a monitor; the store is not called yet.
      *
      * @param reconcile has all states reconciled
      */

@@ -79,7 +79,7 @@ public final class SharedStoreDriver {
     private record Waiter(String stateName, LoopCall<Void> caller) {}
 
     /**
-     * Creates it; the store is not called yet.
+     * Creates a driver; the store is not called yet.
      *
      * @param directory the data directory, which has passed its {@link StartupCheck}
      * @param thread runs one task at a time; closed by {@link #close}

@@ -81,7 +81,7 @@ public final class StoreWriter {
     }
 
     /**
-     * Creates it without changes.
+     * Creates a writer without changes.
      *
      * @param disk runs one task at a time; closed by {@link #close}
      * @param machine takes inputs, on the loop

@@ -28,7 +28,7 @@ final class ClaimLiveness {
     private record NodeIncarnation(NodeId node, long incarnation) {}
 
     /**
-     * Creates it for a node.
+     * Creates the liveness check for a node.
      *
      * @param belongsToIncarnation whether an entry belongs to that incarnation of its owner
      */

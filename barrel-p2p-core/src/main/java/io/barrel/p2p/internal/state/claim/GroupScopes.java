@@ -15,7 +15,7 @@ public final class GroupScopes {
     private final String prefix;
 
     /**
-     * Creates it for a node with that scope.
+     * Creates the mapping for a node with that scope.
      *
      * @param isClusterWide selects the groups to which no scope applies
      */

@@ -32,7 +32,7 @@ public record Eviction(
         return EvictionBus.LEGACY_KEYS.equals(key);
     }
 
-    /** What it means if it may come from a node of e3651f1. */
+    /** What it means if it may come from a node of release 2. */
     public List<Eviction> ofUnknownRelease() {
         return key == null ? List.of(this) : List.of(this, new Eviction(cache, EvictionBus.LEGACY_KEYS));
     }

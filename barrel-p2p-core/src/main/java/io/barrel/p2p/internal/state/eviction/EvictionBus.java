@@ -14,7 +14,7 @@ public interface EvictionBus {
     String ALL_CACHES = "barrel_p2p:all";
 
     /**
-     * Stands for all keys that nodes of e3651f1 or 1538250 may hash differently without noticing it. Published, it makes
+     * Stands for all keys that nodes of release 2 or release 3 may hash differently without noticing it. Published, it makes
      * those nodes clear the cache, and other nodes ignore it. Subscribers receive it when such a node may have evicted
      * such a key.
      */

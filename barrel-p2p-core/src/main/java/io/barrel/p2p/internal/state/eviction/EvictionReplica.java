@@ -79,7 +79,7 @@ public final class EvictionReplica implements ReplicatedState {
     private boolean syncing;
     private boolean left;
 
-    /** Creates it without evictions. */
+    /** Creates a replica without evictions. */
     public EvictionReplica(
             ReplicaConfig config,
             Scope scope,

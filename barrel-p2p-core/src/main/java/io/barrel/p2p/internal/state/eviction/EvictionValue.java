@@ -8,11 +8,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of an entry of {@link EvictionReplica} (docs/protocol.md, Evictions). Release e3651f1 writes none, and ignores it.
+ * The value of an entry of {@link EvictionReplica} (docs/protocol.md, Evictions). Release 2 writes none, and ignores it.
  *
  * @param scope that of the writer
  * @param unless as in {@link Eviction}
- * @param legacyKeys whether it evicts {@link EvictionBus#LEGACY_KEYS}; only release 1538250 writes that
+ * @param legacyKeys whether it evicts {@link EvictionBus#LEGACY_KEYS}; only release 3 writes that
  */
 record EvictionValue(Scope scope, @Nullable KeyHash unless, boolean legacyKeys) {
 
@@ -21,7 +21,7 @@ record EvictionValue(Scope scope, @Nullable KeyHash unless, boolean legacyKeys) 
     private static final byte LEGACY_KEYS = 2;
     private static final int UNLESS_BYTES = 1 + 2 * Long.BYTES;
 
-    /** Whether only nodes of e3651f1 and 1538250 evict: they ignore the condition of an eviction of all keys. */
+    /** Whether only nodes of release 2 and release 3 evict: they ignore the condition of an eviction of all keys. */
     boolean legacyOnly() {
         return EvictionBus.LEGACY_KEYS.equals(unless);
     }

@@ -19,7 +19,7 @@ final class HealDetector {
     private final Set<NodeId> present = new HashSet<>();
     private final Map<NodeId, Long> lostAt = new HashMap<>();
 
-    /** Creates it without members. */
+    /** Creates a detector without members. */
     HealDetector(long thresholdMillis) {
         this.thresholdMillis = thresholdMillis;
     }

@@ -21,7 +21,7 @@ final class JobScopeCodec {
         return entry.key().substring(ScheduleCodec.key("").size()).toStringUtf8();
     }
 
-    /** The scope of the writer; null if that was a node of e3651f1. */
+    /** The scope of the writer; null if that was a node of release 2. */
     static @Nullable Scope scope(ReplicaEntry entry) {
         ReminderValue value = value(entry);
         return value.hasScope() ? ScopeCodec.decodeOrNone(value.getScope()) : null;

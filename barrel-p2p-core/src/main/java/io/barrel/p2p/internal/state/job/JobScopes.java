@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobScopes {
 
-    /** Begins the name in the key of a job with a scope. No job of e3651f1 can have such a name. */
+    /** Begins the name in the key of a job with a scope. No job of release 2 can have such a name. */
     private static final String MARK = "\u001f";
 
     private static final int PREFIX_LENGTH = MARK.length() + ScopeCodec.TAG_LENGTH;

@@ -70,7 +70,7 @@ public final class MapsReplica extends LwwState implements DurableState {
     private final Map<String, Set<ByteString>> changed = new LinkedHashMap<>();
     private long wakeAt = Long.MAX_VALUE;
 
-    /** Creates it without entries. */
+    /** Creates a replica without entries. */
     public MapsReplica(
             ReplicaConfig config,
             StatePorts ports,

@@ -37,7 +37,7 @@ public final class AttemptFailover {
     private final UnaryOperator<String> groups;
 
     /**
-     * Creates it.
+     * Creates the failover policy.
      *
      * @param groups gives the group of a job or a reminder
      */

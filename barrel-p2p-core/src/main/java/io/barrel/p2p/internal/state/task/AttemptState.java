@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of the current or next attempt. Nodes of e3651f1 neither write nor read it.
+ * State of the current or next attempt. Nodes of release 2 neither write nor read it.
  *
  * @param assignee the node that is to begin it; null for the holder of the seat
  * @param assignedFor from when on the assignee may begin it, in milliseconds since 1970

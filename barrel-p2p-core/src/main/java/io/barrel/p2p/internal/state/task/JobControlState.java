@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.state.task;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags that operators and deployments have set on a job or a reminder. Nodes of e3651f1 drop them when they write
+ * The flags that operators and deployments have set on a job or a reminder. Nodes of release 2 drop them when they write
  * the entry. Times are in milliseconds since 1970; 0 means none.
  *
  * @param paused whether an operator has paused the job

@@ -67,7 +67,7 @@ public record JobState(
         RETRY_PENDING
     }
 
-    /** A state with nothing but what e3651f1 knows. */
+    /** A state with nothing but what release 2 knows. */
     public JobState(
             TaskDefinition definition,
             long previous,

@@ -93,7 +93,7 @@ class LinkTableFuzzTests implements LinkTable.Owner {
             assertThat(table.accepts(link)).isTrue();
             assertThat(((FakeLink) link).closed).isNull();
         }
-        assertThat(linked).as("peers told of").containsAll(current);
+        assertThat(linked).as("reported peers").containsAll(current);
         long sent = all.stream().mapToLong(link -> link.sent.size()).sum();
         long waiting = frames - sent - table.framesDropped();
         assertThat(waiting).isBetween(0L, (long) RedialBuffer.MAX_FRAMES * PEERS.size());

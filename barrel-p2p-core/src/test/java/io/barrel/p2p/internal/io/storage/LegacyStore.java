@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.stream.IntStream;
 
-/** Makes a store with the layout of e3651f1: pages of 4,096 bytes, and a table without rowid. */
+/** Makes a store with the layout of release 2: pages of 4,096 bytes, and a table without rowid. */
 final class LegacyStore {
 
     private LegacyStore() {}

@@ -89,7 +89,7 @@ final class ReplicaNet {
         /** Whether its roster shows other members, though it may have no neighbour. */
         boolean hasPeers;
 
-        /** Whether it sends no state of its copy, as release e3651f1. */
+        /** Whether it sends no state of its copy, as release 2. */
         boolean released;
 
         private long heartbeatAt = now;

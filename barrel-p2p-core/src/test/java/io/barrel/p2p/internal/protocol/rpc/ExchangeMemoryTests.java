@@ -467,7 +467,7 @@ class ExchangeMemoryTests {
         net.restoreFor(b, a);
         net.run(100);
         assertThat(a.outcome(longTimeoutCall))
-                .as("it is told, and does not wait on")
+                .as("it is notified, and stops waiting")
                 .isEqualTo("UNREACHABLE");
     }
 

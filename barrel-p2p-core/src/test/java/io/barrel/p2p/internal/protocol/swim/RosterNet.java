@@ -69,7 +69,7 @@ final class RosterNet {
         final List<Object> outputs = new ArrayList<>();
         final Map<RosterTimer, Long> timers = new HashMap<>();
         final Set<NodeId> linked = new LinkedHashSet<>();
-        /** Heard without a link of the net, for machines that are tested alone. */
+        /** Seen without a link of the net, for machines that are tested alone. */
         final Set<NodeId> recentlySeen = new LinkedHashSet<>();
 
         private final Deque<Runnable> deferred = new ArrayDeque<>();

@@ -157,7 +157,7 @@ class EvictionReplicaTests {
         List<ReplicaEntry> entries = broadcastTogether(legacy, legacy);
         assertThat(entries).map(entry -> OwnedEntry.decode(entry).name()).containsExactly("c/");
         assertThat(OwnedEntry.decode(entries.get(0)).value())
-                .as("the kind that 1538250 applies, in the writer's scope")
+                .as("the kind that release 3 applies, in the writer's scope")
                 .isEqualTo(ByteString.fromHex("01" + EvictionBus.LEGACY_KEYS).concat(ScopeCodec.encode(Scope.NONE)));
         assertThat(received(entries)).isEmpty();
 

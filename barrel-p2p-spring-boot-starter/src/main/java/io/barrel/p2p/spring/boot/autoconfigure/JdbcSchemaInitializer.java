@@ -15,7 +15,7 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton {
     private final JdbcProperties properties;
     private final boolean grantsLeases;
 
-    /** Creates it; {@code grantsLeases} is false if that part is off, or the application has another arbiter. */
+    /** Creates an initializer; {@code grantsLeases} is false if that part is off, or the application has another arbiter. */
     JdbcSchemaInitializer(Database database, JdbcProperties properties, boolean grantsLeases) {
         this.database = database;
         this.properties = properties;

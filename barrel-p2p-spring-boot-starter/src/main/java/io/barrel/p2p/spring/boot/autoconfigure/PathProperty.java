@@ -44,7 +44,7 @@ final class PathProperty {
         return text == null ? null : of(property, text);
     }
 
-    /** Warns if the data directory does not exist and there is a node's data on the class path, where release 99ba390 could put it. */
+    /** Warns if the data directory does not exist and there is a node's data on the class path, where release 1 could put it. */
     static void warnOfClassPath(Path dataDir) {
         if (dataDir.isAbsolute() || Files.exists(dataDir)) {
             return;

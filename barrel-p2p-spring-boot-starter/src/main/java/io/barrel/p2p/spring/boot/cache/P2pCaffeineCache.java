@@ -28,7 +28,7 @@ final class P2pCaffeineCache extends CaffeineCache implements CacheHandle {
         this.async = false;
     }
 
-    /** Creates it for Caffeine's asynchronous mode. */
+    /** Creates a cache for Caffeine's asynchronous mode. */
     P2pCaffeineCache(TransactionalCache cache, CaffeineCache local, AsyncCache<Object, Object> values) {
         super(local.getName(), values, local.isAllowNullValues());
         this.cache = cache;

@@ -39,7 +39,7 @@ final class SharedCache {
     private volatile boolean used;
     private volatile CacheStore store;
 
-    /** Creates it without a store: it holds no value, but records evictions. */
+    /** Creates a cache without a store: it holds no value, but records evictions. */
     SharedCache(String name, Consumer<List<Eviction>> publisher, CacheKeys keys, CacheWarnings warnings) {
         this.name = name;
         this.publisher = publisher;

@@ -8,7 +8,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs what docs/how-to/configure-authentication.md tells to type. */
+/** Runs the commands of docs/how-to/configure-authentication.md. */
 class AuthenticationPageTests {
 
     private static final String PAGE = "how-to/configure-authentication.md";

@@ -28,7 +28,7 @@ import org.springframework.asm.Opcodes;
  */
 class ReleasedApiTests {
 
-    /** In the API of e3651f1 only as the element of a list that the deprecated {@code StoreStatus.opened} takes. */
+    /** In the API of release 2 only as the element of a list that the deprecated {@code StoreStatus.opened} takes. */
     private static final String NOT_DOCUMENTED = "io/barrel/p2p/replica/ReplicaEntry.class";
 
     @ParameterizedTest

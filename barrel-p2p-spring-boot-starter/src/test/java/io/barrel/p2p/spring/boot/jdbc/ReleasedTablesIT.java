@@ -50,7 +50,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /**
- * A node with an empty disk starts, without a migration, on the PostgreSQL tables of release 1538250. The application that
+ * A node with an empty disk starts, without a migration, on the PostgreSQL tables of release 3. The application that
  * wrote them was killed on 2026-12-28 just after a commit, and left its outbox row, lease and registration behind.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

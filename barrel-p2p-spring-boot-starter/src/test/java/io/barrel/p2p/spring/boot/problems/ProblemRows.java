@@ -69,7 +69,7 @@ abstract class ProblemRows {
     }
 
     /**
-     * Waits for the log, which must tell without anybody asking, and compares it with the meter and the endpoint.
+     * Waits for the log, which must report it without anybody asking, and compares it with the meter and the endpoint.
      *
      * @param severity {@code error}, {@code warning} or {@code advice}
      * @param about the subject; null for the node

@@ -180,7 +180,7 @@ class RemindersInOutboxTests {
         return fired;
     }
 
-    /** What fires when only the rows tell of the calls. */
+    /** What fires when only the rows record the calls. */
     private List<String> firedFromTheRows() {
         b.drain();
         return firedInTheEnd();

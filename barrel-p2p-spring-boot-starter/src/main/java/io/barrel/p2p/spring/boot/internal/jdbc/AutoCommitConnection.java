@@ -51,7 +51,7 @@ public final class AutoCommitConnection implements AutoCloseable {
     /** A connection, and the settings with which it goes back: not every pool resets them. */
     private record Borrowed(Connection connection, SessionTemplate jdbc, boolean autoCommit, int networkTimeout) {}
 
-    /** Creates it with a network timeout in milliseconds. */
+    /** Creates a wrapper with a network timeout in milliseconds. */
     AutoCommitConnection(Database database, int timeoutMillis) {
         this.database = database;
         this.timeoutMillis = timeoutMillis;

@@ -40,7 +40,7 @@ public final class Database {
     private final SingletonSupplier<Dialect> dialect = SingletonSupplier.of(this::detect);
 
     /**
-     * Creates it.
+     * Creates an instance.
      *
      * @param cluster the name of the cluster; asked once, at the first use
      */
@@ -48,7 +48,7 @@ public final class Database {
         this(dataSource, () -> null, "p2p_", cluster);
     }
 
-    /** Creates it with the qualified transaction manager, which is looked up at each use, and a prefix for the tables. */
+    /** Creates an instance with the qualified transaction manager, which is looked up at each use, and a prefix for the tables. */
     public Database(
             DataSource dataSource,
             Supplier<? extends @Nullable Object> transactionManager,

@@ -92,7 +92,7 @@ public final class JdbcDiscovery implements NodeRegistry {
             Supplier<AuthConfig> auth,
             BooleanSupplier isSynchronized) {}
 
-    /** Creates it without a connection. */
+    /** Creates a backend without a connection. */
     public JdbcDiscovery(Database database, Settings settings) {
         this.database = database;
         this.table = new NodeTable(database);

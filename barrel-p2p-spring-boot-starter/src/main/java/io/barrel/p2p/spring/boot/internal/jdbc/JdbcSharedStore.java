@@ -92,7 +92,7 @@ public final class JdbcSharedStore implements SharedStore {
     /** Whether a write has failed, and may be visible although no standby has it. */
     private boolean unconfirmed;
 
-    /** Creates it without a connection. */
+    /** Creates a store without a connection. */
     public JdbcSharedStore(Database database) {
         this.database = database;
         this.connection = new KeptConnection(

@@ -39,7 +39,7 @@ final class KeptConnection {
     private @Nullable Future<?> nextCheck;
     private @Nullable Future<?> exchange;
 
-    /** Creates it without a connection. From its first call on, it keeps one while that is {@code needed}. */
+    /** Creates a holder without a connection. From its first call on, it keeps one while that is {@code needed}. */
     KeptConnection(Database database, int timeoutMillis, long periodMillis, BooleanSupplier needed) {
         this.database = database;
         this.timeoutMillis = timeoutMillis;

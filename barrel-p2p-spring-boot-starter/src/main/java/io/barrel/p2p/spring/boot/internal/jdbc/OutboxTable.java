@@ -55,7 +55,7 @@ public final class OutboxTable {
     /** A row. Its entry is not checked. */
     public record Row(String id, ReplicaEntry entry) {}
 
-    /** Creates it without a connection; {@code hasStore} is whether entries are kept in {@code p2p_entry}. */
+    /** Creates an accessor without a connection; {@code hasStore} is whether entries are kept in {@code p2p_entry}. */
     public OutboxTable(Database database, boolean hasStore) {
         this.hasStore = hasStore;
         this.database = database;

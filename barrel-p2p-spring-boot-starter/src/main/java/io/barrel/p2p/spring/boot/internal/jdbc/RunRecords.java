@@ -48,7 +48,7 @@ public final class RunRecords implements MeterBinder {
     public record Status(long duplicates) {}
 
     /**
-     * Creates it without a connection.
+     * Creates an instance without a connection.
      *
      * @param scope the scope of this node
      * @param retention how long a record is kept

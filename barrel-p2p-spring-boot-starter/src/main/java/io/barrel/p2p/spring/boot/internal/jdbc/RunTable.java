@@ -16,7 +16,7 @@ final class RunTable {
 
     /**
      * The occurrence of a row until its method has returned. Except in PostgreSQL, statements such as {@code truncate}
-     * commit the row before that. Nodes of 1538250 take every row as finished.
+     * commit the row before that. Nodes of release 3 take every row as finished.
      */
     private static final String UNFINISHED = "unfinished";
 
@@ -25,7 +25,7 @@ final class RunTable {
     private final Duration lockWait;
 
     /**
-     * Creates it without a connection.
+     * Creates an accessor without a connection.
      *
      * @param retention when the rows that this node writes expire
      * @param lockWait how long an insert waits for an open transaction with the same key, in whole seconds

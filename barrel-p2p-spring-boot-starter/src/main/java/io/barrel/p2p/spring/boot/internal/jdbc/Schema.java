@@ -34,7 +34,7 @@ public final class Schema {
 
     private final Database database;
 
-    /** Creates it without a connection. */
+    /** Creates an instance without a connection. */
     public Schema(Database database) {
         this.database = database;
     }

@@ -80,7 +80,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private long nextDrainNanos;
 
     /**
-     * Creates it before the node starts, which then fires no reminder until this has started.
+     * Creates a relay before the node starts, which then fires no reminder until this has started.
      *
      * @param phase the next after that of the node
      */

@@ -40,7 +40,7 @@ public final class ReminderOutbox {
     /** The reasons that were logged. */
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    /** Creates it without a connection. */
+    /** Creates an outbox without a connection. */
     public ReminderOutbox(OutboxRelay relay, DataSource dataSource) {
         this.relay = relay;
         this.transactions = new DataSourceTransactions(dataSource);

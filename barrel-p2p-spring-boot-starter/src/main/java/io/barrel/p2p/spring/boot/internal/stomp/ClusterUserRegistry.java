@@ -23,7 +23,7 @@ public final class ClusterUserRegistry implements SimpUserRegistry, ApplicationL
     final SimpUserRegistry local;
     final UserReplication replication;
 
-    /** Creates it after Spring's registry, so that it gets each event after that one. */
+    /** Creates the registry after Spring's registry, so that it gets each event after that one. */
     public ClusterUserRegistry(SimpUserRegistry local) {
         this.local = local;
         this.replication = new UserReplication(local);

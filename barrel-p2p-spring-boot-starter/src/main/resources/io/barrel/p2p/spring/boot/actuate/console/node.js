@@ -10,7 +10,7 @@ const UNAUTHORIZED = 401;
 const FORBIDDEN = 403;
 const MISDIRECTED = 421;
 const ANY = "*";
-/** Nodes of 1538250 ignore `onNode`. They refuse this before they act, with that reason. */
+/** Nodes of release 3 ignore `onNode`. They refuse this before they act, with that reason. */
 const GUARD = "name=&name=";
 const GUARD_REFUSED = "'name' is given more than once.";
 const SESSIONS = "Behind a load balancer, sessions must be shared or sticky.";

@@ -41,7 +41,7 @@ abstract class Contender implements Commands {
     abstract CompletionStage<?> schedule(String topic, String name, Instant due, String payload);
 
     /**
-     * Carries out {@code schedule <topic> <prefix of names> <count> <due>}, and answers when all is done, with the time of the
+     * Executes {@code schedule <topic> <prefix of names> <count> <due>}, and answers when all is done, with the time of the
      * last commit. Times are in milliseconds since 1970.
      */
     @Override
