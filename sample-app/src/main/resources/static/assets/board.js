@@ -22,7 +22,7 @@ let loaded = false;
 let run = null;
 let ownNode = null;
 
-/** Updates a part of the page only if its data has changed, so that text which a user reads or selects stays in place. */
+/** Updates a part of the page only if its data has changed, so that text a user reads or selects stays in place. */
 function update(part, value, show) {
     const said = JSON.stringify(value);
     if (lastSaid.get(part) !== said) {

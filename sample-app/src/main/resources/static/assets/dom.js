@@ -37,7 +37,7 @@ export function code(text) {
     return element("code", {}, text);
 }
 
-/** Fills a table with a row for each item. The function returns the cells of a row, and the first cell is its header. */
+/** Fills a table with a row per item. The function returns the cells of a row, and the first cell is its header. */
 export function fillTable(id, items, cells) {
     const table = byId(id);
     const titles = [...table.tHead.rows[0].cells].map((title) => title.textContent);

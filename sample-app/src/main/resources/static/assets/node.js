@@ -55,7 +55,7 @@ function reason(text) {
 let stream = null;
 let silentSince = null;
 
-/** Follows the events of the node. A browser does not reconnect if the node refused the stream, so this is done here. */
+/** Follows the node's events. A browser does not reconnect if the node refused the stream, so this is done here. */
 export function follow(onEvent, onChange) {
     stream = new EventSource("api/events");
     stream.onopen = onChange;

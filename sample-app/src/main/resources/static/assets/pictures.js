@@ -3,7 +3,7 @@
 import {element} from "./dom.js";
 import {BAD_REQUEST, Refused, request} from "./node.js";
 
-/** The longest picture that a node takes. The page checks it, because a node ends the connection of a much longer one without a reason. */
+/** The largest picture a node takes. Checked here: a node closes the connection of a far larger one with no reason. */
 const MOST_BYTES = 5_000_000;
 const UPLOAD_PATIENCE_MILLIS = 60_000;
 

@@ -39,7 +39,7 @@ public final class NodeFailure {
         return permanent;
     }
 
-    /** What happened, in sentences. For a {@link LinkageError} they name the jars of the classes concerned, as far as these are known. */
+    /** What happened, in sentences. For a {@link LinkageError} they name the jars involved, where known. */
     public String problem() {
         if (cause instanceof NodeStartException ofRestart) {
             return String.valueOf(ofRestart.getMessage());

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes to nodes and records what they acknowledge, so that nodes are judged by that and not by each other. Any thread. */
+/** Writes to nodes and records what they acknowledge, so they are judged by that and not by each other. Any thread. */
 final class AcknowledgedWrites {
 
     /** Well below the number of changes that may wait on a node. */

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Who gets in and who does not, between whole nodes; each refusal has its reason and leaves the node serving others. */
+/** Who is admitted, between whole nodes; each refusal has its reason and leaves the node serving others. */
 class AuthenticationTests extends LocalNodesTest {
 
     private static final Cookie SECRET = Cookie.of("only-we-know");

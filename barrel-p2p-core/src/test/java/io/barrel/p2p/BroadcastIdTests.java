@@ -35,7 +35,7 @@ class BroadcastIdTests {
         }
     }
 
-    /** A member that could foretell ids could use them up, and the broadcasts that get them would be taken for copies. */
+    /** A member that could predict ids could use them up and the broadcasts that get them would be taken for copies. */
     @Test
     void idsAreUnpredictable() {
         BarrelP2pConfig config =

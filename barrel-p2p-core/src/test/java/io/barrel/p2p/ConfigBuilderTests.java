@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The builders of the parts of a configuration, each tried with a value that differs from the defaults in every component. */
+/** The builders of configuration records, each tried with values that differ from the defaults in every component. */
 class ConfigBuilderTests {
 
     private static final Duration TIME = Duration.ofMillis(1_234);

@@ -15,7 +15,7 @@ record LoadedPair(LocalNode from, LocalNode to) implements AutoCloseable {
 
     static final int THREADS = 64;
 
-    /** What heap and direct memory may grow by, each: far more than they do, far less than a leak of each request would be. */
+    /** What heap and direct memory may grow by, each: far more than they do, far less than a leak per request. */
     private static final long GROWTH = 256 << 20;
 
     private static final int WARM_UP = 6_400;

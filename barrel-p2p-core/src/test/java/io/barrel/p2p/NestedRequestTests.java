@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nested requests: handlers that call other nodes, which call back, over real QUIC on loopback. */
 class NestedRequestTests extends LocalNodesTest {
 
-    /** Each handles "way", a list of nodes: it asks the first, with the rest, and answers with its own number and what came. */
+    /** Each handles "way", a list of nodes: it asks the first, with the rest, and returns its number and what came. */
     private void startAsking(int count) {
         startAsking(count, UnaryOperator.identity());
     }

@@ -37,7 +37,7 @@ enum Release {
         return core;
     }
 
-    /** Unpacks {@code n1/data}, {@code n2/data} and {@code n3/data} into a directory, and its backup and exports if it has any. */
+    /** Unpacks {@code n1/data}, {@code n2/data} and {@code n3/data} into a directory, and any backup and exports. */
     void unpackData(Path directory) throws IOException {
         try (InputStream file = Release.class.getResourceAsStream("/released/data-" + id + ".zip");
                 ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(file))) {

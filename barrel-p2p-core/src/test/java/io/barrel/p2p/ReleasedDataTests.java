@@ -70,7 +70,7 @@ class ReleasedDataTests {
         nodes.forEach(BarrelP2p::close);
     }
 
-    /** The first node rotated its identity, then its certificate, and revoked the third; the second rotated its identity after that. */
+    /** The first rotated its identity and certificate, and revoked the third; the second rotated its identity later. */
     @Nested
     class Of99ba390 {
 
@@ -142,7 +142,7 @@ class ReleasedDataTests {
         }
     }
 
-    /** The nodes wrote maps, reminders and the runs of a job in format 1 of the store, and stopped on 2026-12-26 at 05:34 UTC. */
+    /** The nodes wrote maps, reminders and job runs in store format 1, and stopped on 2026-12-26 at 05:34 UTC. */
     @Nested
     class OfE3651f1 {
 

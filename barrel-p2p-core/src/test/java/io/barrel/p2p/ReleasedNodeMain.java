@@ -21,8 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The program of a {@link ReleasedNode}: one line in, one line out. It runs with the core of a release, so it uses only what that has.
- * It leaves the cluster when its input ends.
+ * The program of a {@link ReleasedNode}: one line in, one line out. It runs with the core of a release, so it uses only
+ * what that has. It leaves the cluster when its input ends.
  */
 final class ReleasedNodeMain {
 

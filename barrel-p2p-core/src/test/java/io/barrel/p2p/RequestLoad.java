@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many threads of one node that send requests to another, each to an address of its own, as fast as they are answered. Every fourth
- * has several under way, the others one.
+ * Many threads of one node that send requests to another, each to an address of its own, as fast as they are answered.
+ * Every fourth has several under way, the others one.
  */
 final class RequestLoad {
 

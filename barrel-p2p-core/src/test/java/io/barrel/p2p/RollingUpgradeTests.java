@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes of this version and of a later one in one cluster, over real QUIC. The later one speaks a version more, claims an ability
- * nobody knows, and says things of its own: a protocol, kinds of messages and fields that this version does not know.
+ * Nodes of this version and of a later one in one cluster, over real QUIC. The later one speaks a version more, claims
+ * an ability nobody knows, and says things of its own: a protocol, kinds of messages and fields that this version does
+ * not know.
  */
 class RollingUpgradeTests {
 

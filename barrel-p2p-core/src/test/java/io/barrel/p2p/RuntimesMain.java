@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A process of {@link RuntimesTests}: starts a node, adds an entry to a map, prints the outcome, and dies as if killed. */
+/** A process of {@link RuntimesTests}: starts a node, adds a map entry, prints the outcome, and dies as if killed. */
 final class RuntimesMain {
 
     static final String OUTCOME = "Outcome: ";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node runs wherever it can, and otherwise names the true cause. Native libraries load once, so each start is a process. */
+/** A node runs wherever it can, or names the true cause. Native libraries load once, so each start is a process. */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 class RuntimesTests {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Ten nodes started at the same instant through one contact. The original crashed its membership process here and left half
- * of its links one-way.
+ * Ten nodes started at the same instant through one contact. The original crashed its membership process here and left
+ * half of its links one-way.
  */
 @Tag("long")
 class SimultaneousStartTests extends LocalNodesTest {

@@ -24,9 +24,10 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /**
- * A node with a small heap. {@code serve DIRECTORY} prints its address; for each line {@code taken} that it reads, how much memory it has given
- * out; and for {@code heap}, how much of the heap is in use after a collection, in bytes. {@code spread DIRECTORY CONTACT} and {@code callers
- * DIRECTORY CONTACT} send it messages of the largest size, and print what became of them.
+ * A node with a small heap. {@code serve DIRECTORY} prints its address; for each line {@code taken} that it reads, how
+ * much memory it has given out; and for {@code heap}, how much of the heap is in use after a collection, in bytes.
+ * {@code spread DIRECTORY CONTACT} and {@code callers DIRECTORY CONTACT} send it messages of the largest size, and
+ * print what became of them.
  */
 final class SmallHeapMain {
 

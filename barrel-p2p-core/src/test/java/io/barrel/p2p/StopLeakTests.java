@@ -21,7 +21,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A servlet container looks for threads and thread-local values as soon as an application has stopped; {@code src/it/pre-release/war} has a real one. */
+/**
+ * A servlet container looks for threads and thread-local values as soon as an application has stopped;
+ * {@code src/it/pre-release/war} has a real one.
+ */
 class StopLeakTests {
 
     @TempDir

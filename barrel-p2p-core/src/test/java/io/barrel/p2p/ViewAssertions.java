@@ -16,7 +16,7 @@ final class ViewAssertions {
 
     private ViewAssertions() {}
 
-    /** Every active view is within bounds and not empty, every edge is known at both ends, and the whole is one piece. */
+    /** Every active view is within bounds and not empty, every edge is known at both ends and the overlay connected. */
     static void assertSound(Collection<LocalNode> nodes) {
         Map<NodeId, Set<NodeId>> edges = new HashMap<>();
         for (LocalNode node : nodes) {

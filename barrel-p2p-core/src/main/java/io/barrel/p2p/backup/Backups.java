@@ -51,8 +51,8 @@ public interface Backups {
     void delete(String file);
 
     /**
-     * Writes maps and reminders as JSON Lines in ASCII, as they are at one moment. The node must be synchronized, unless
-     * the options name a file; then it need not run.
+     * Writes maps and reminders as JSON Lines in ASCII, as they are at one moment. The node must be synchronized,
+     * unless the options name a file; then it need not run.
      *
      * @param to is flushed, and not closed
      * @throws IOException if the stream cannot be written

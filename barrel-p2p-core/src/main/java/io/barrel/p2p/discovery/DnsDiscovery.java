@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * later. SRV records are not cached. Of SRV targets, a smaller priority comes first; equals come in random order by
  * weight.
  *
- * <p>Blocks on the network: SRV look-ups for some seconds at most, address look-ups as long as the host's resolver takes,
- * which an interrupt does not end. One thread at a time, as every backend.
+ * <p>Blocks on the network: SRV look-ups for some seconds at most, address look-ups as long as the host's resolver
+ * takes, which an interrupt does not end. One thread at a time, as every backend.
  */
 public final class DnsDiscovery extends GradualDiscovery {
 

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory shared by nodes, local or on a network file system, where each keeps one small file with its name and address, and
- * renews it every ten minutes.
+ * A directory shared by nodes, local or on a network file system, where each keeps one small file with its name and
+ * address, and renews it every ten minutes.
  *
  * <p>Reads the 1,024 newest files and as many of the others, and uses those that are well-formed; others are logged
  * once per file and change. Files written within the last half hour come first, the oldest of them before all: nodes

@@ -72,7 +72,7 @@ public final class StaticDiscovery extends GradualDiscovery {
      * The contacts in the order written. A bad line is logged with its number, once, and ignored; so is a DNS name that
      * does not resolve.
      *
-     * @throws IOException if the file cannot be read or is too large, or if no contact is left and a DNS name was the reason
+     * @throws IOException if the file cannot be read or is too large, or if a DNS failure leaves no contact
      */
     @Override
     public List<Contact> contacts() throws IOException {

@@ -12,8 +12,8 @@ import java.util.Map;
  * @param refused how many of them answered, and refused this node or were refused by it
  * @param reasons why this node did not join through a contact, or why a discovery backend failed, by the text of the
  *     contact or backend; of many contacts the first 8
- * @param first whether this node is the first of its cluster: DNS, or a discovery backend of the application, has listed
- *     it and no other node for 30 s. It stays true while later nodes start, until this one has a neighbour
+ * @param first whether this node is the first of its cluster: DNS, or a discovery backend of the application, has
+ *     listed it and no other node for 30 s. It stays true while later nodes start, until this one has a neighbour
  */
 public record JoinAttempts(int contacts, int refused, Map<String, String> reasons, boolean first) {
 

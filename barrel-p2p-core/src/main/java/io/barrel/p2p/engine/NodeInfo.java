@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param version of this library, with the number of the release, such as {@code 0.2.0+5}
  * @param startedAt when it was started
  * @param dataDir its data directory
- * @param attempts the results of the contacts it tried last, while it has no neighbours or their refusals keep it from its first
- *     synchronization
- * @param catchingUp whether it has just started and is still learning which members there are and what services they offer:
- *     at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
+ * @param attempts the results of the contacts it tried last, while it has no neighbours or their refusals keep it from
+ *     its first synchronization
+ * @param catchingUp whether it has just started and is still learning which members there are and what services they
+ *     offer: at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
  * @param departedPeers how many of its neighbours have left the cluster gracefully, or are known to have terminated,
  *     and were not replaced; counted since it last lost one that fell silent
  * @param quicCodec name and version of its QUIC codec; null for a node of the test kit without a network

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface NodeEvent {
 
-    /** The word for the type of the event in logs and JSON, such as {@code peer_down}: lower-case letters and underscores. */
+    /** The event's type in logs and JSON, such as {@code peer_down}: lower-case letters and underscores. */
     String word();
 
     /** The node that the event is about; null if it is about this node or none, or if the node is not known. */
@@ -21,8 +21,8 @@ public interface NodeEvent {
     }
 
     /**
-     * The reason: one of the fixed words of the type, such as {@code nodedown}, or the text of an operator; null if there
-     * is none.
+     * The reason: one of the fixed words of the type, such as {@code nodedown}, or the text of an operator; null if
+     * there is none.
      */
     default @Nullable String cause() {
         return null;

@@ -3,8 +3,8 @@ package io.barrel.p2p.event;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * A node was revoked, and the revocation is in force on this node from now on. It may be this node itself: it then keeps
- * running, but nodes that apply the revocation refuse it.
+ * A node was revoked, and the revocation is in force on this node from now on. It may be this node itself: it then
+ * keeps running, but nodes that apply the revocation refuse it.
  *
  * @param node the revoked node
  * @param issuer the node that revoked it

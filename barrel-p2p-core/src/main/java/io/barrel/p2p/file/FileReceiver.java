@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutionException;
 
-/** Receives files and passes them to a handler, each independently of the others. What it throws is logged by its caller. */
+/** Receives files and passes them to a handler, each independently. What it throws is logged by its caller. */
 final class FileReceiver implements StreamHandler {
 
     private static final int CHUNK_BYTES = 64 << 10;

@@ -24,7 +24,7 @@ public final class FileTransfer {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /** No byte goes over the stream while the other node computes the checksum of a long file, and while its handler works. */
+    /** The stream is idle while the other node computes the checksum of a long file, and while its handler works. */
     private static final Duration HANDLER_TIMEOUT = Duration.ofHours(1);
 
     private final Streams streams;
@@ -38,7 +38,7 @@ public final class FileTransfer {
      * Accepts the files that other nodes send with a tag, until the subscription is closed.
      *
      * @param tag as of {@link Streams#accept}; no other stream may use it
-     * @param directory where files are until the handler has them; for this tag and this node alone, and created if it is missing
+     * @param directory holds files until the handler has them; for this tag and this node alone, created if missing
      * @param maxLength the maximum file size, in bytes; larger files are refused before they are sent
      * @throws IllegalArgumentException if the tag is out of bounds
      * @throws IllegalStateException if the tag has a handler already
@@ -54,7 +54,7 @@ public final class FileTransfer {
      * @param tag the tag under which the other node accepts files
      * @param name for the other application, at most 3,000 bytes of UTF-8
      * @param content what is sent
-     * @param progress gets how many bytes of the file have been sent, those of an earlier attempt included; called on this thread after each 64 KiB
+     * @param progress gets how many bytes were sent, also in earlier attempts; called on this thread after each 64 KiB
      * @throws FileRefusedException if the other node refuses the file
      * @throws ReceiverFailedException if the handler or the disk of the other node fails
      * @throws StreamException if no stream can be opened, or it fails; send the file again to resume

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory in which files arrive. Each transfer has a file of its own: {@code <checksum>.part}, or {@code <checksum>-<n>.part} if
- * that is taken, so no name comes from another node. An interrupted transfer leaves its file to the next one with that checksum.
- * Thread-safe.
+ * The directory in which files arrive. Each transfer has a file of its own: {@code <checksum>.part}, or
+ * {@code <checksum>-<n>.part} if that is taken, so no name comes from another node. An interrupted transfer leaves its
+ * file to the next one with that checksum. Thread-safe.
  */
 final class PartialFiles {
 
@@ -35,7 +35,7 @@ final class PartialFiles {
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int MAX_INTERRUPTED = 16;
 
-    /** A retry proves that there is a link, over which the receiver learns of the end of the previous attempt in a round trip. */
+    /** A retry proves a link, over which the receiver learns of the end of the previous attempt in a round trip. */
     private static final Duration PREVIOUS_ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger log = LoggerFactory.getLogger(PartialFiles.class);
@@ -82,7 +82,7 @@ final class PartialFiles {
         }
     }
 
-    /** The sender may notice an interruption first. If the other transfer goes on, it is no previous attempt, and both proceed. */
+    /** The sender may notice an interruption first. If the other transfer goes on, it is unrelated and both proceed. */
     private void awaitPreviousAttempt(Transfer transfer) throws InterruptedException {
         long nanos = PREVIOUS_ATTEMPT_TIMEOUT.toNanos();
         while (nanos > 0 && receiving.containsValue(transfer)) {

@@ -6,8 +6,8 @@ import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
 
 /**
- * The handler or the disk of the receiver failed; the cause is in the log of that node. Sending the file again may succeed. As for
- * any stream whose handler fails, {@link #failure} is {@link StreamFailure#RESET} and {@link #code} is {@link PeerStream#FAILED}.
+ * The receiver's handler or disk failed; its log has the cause. A retry may succeed. As for any stream whose handler
+ * fails, {@link #failure} is {@link StreamFailure#RESET} and {@link #code} is {@link PeerStream#FAILED}.
  */
 public final class ReceiverFailedException extends StreamException {
 

@@ -3,7 +3,7 @@ package io.barrel.p2p.file;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
 
-/** The codes with which a receiver that fails resets the stream. Unlike an {@link FileResponse}, a reset reaches a sender that is still writing. */
+/** Reset codes of a failed receiver. Unlike a {@link FileResponse}, a reset reaches a sender still writing. */
 enum ResetCode {
     /** That of any stream whose handler throws. */
     UNSPECIFIED(

@@ -49,10 +49,10 @@ public interface Gossip {
     }
 
     /**
-     * Calls a listener for every broadcast to a topic, one at a time, on an executor of the node. If the listener throws,
-     * that is logged and it gets the next one. If it falls more than {@link GossipConfig#queueLength} broadcasts or
-     * {@link GossipConfig#queueBytes} behind, or is furthest behind when the memory for all queues is used up, it loses
-     * the newest, and {@link GossipListener#onLagged} says how many.
+     * Calls a listener for every broadcast to a topic, one at a time, on an executor of the node. If the listener
+     * throws, that is logged and it gets the next one. If it falls more than {@link GossipConfig#queueLength}
+     * broadcasts or {@link GossipConfig#queueBytes} behind, or is furthest behind when the memory for all queues is
+     * used up, it loses the newest, and {@link GossipListener#onLagged} says how many.
      *
      * @param topic as in {@link #publish}
      * @param listener called for each broadcast

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 public interface LeaseArbiter {
 
     /**
-     * Grants the lease unless it is held. It is then held for the duration of the request, counted by the arbiter's clock
-     * from some moment after this call began.
+     * Grants the lease unless it is held. It is then held for the duration of the request, counted by the arbiter's
+     * clock from some moment after this call began.
      *
      * @param minimumTerm greater than 0
      * @return the term of the holder's fencing token: at least {@code minimumTerm}, and greater than all earlier terms

@@ -132,7 +132,7 @@ public final class LeaseConfig implements PartConfig {
         /**
          * Creates the configuration.
          *
-         * @throws InvalidConfigurationException if the duration is out of bounds, or locks are exclusive without an arbiter
+         * @throws InvalidConfigurationException if the duration is out of range, or exclusive locks lack an arbiter
          */
         public LeaseConfig build() {
             ConfigChecks.range("lease.duration", duration, Duration.ofSeconds(1), Duration.ofMinutes(10));

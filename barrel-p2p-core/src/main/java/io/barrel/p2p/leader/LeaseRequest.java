@@ -19,7 +19,7 @@ public final class LeaseRequest {
         this.duration = duration;
     }
 
-    /** The kind and the name, such as {@code election:rollup}, {@code job:invoices} or {@code lock:mail}; at most 200 bytes. */
+    /** Kind and name, such as {@code election:rollup}, {@code job:invoices} or {@code lock:mail}; at most 200 bytes. */
     public String name() {
         return name;
     }
@@ -29,7 +29,7 @@ public final class LeaseRequest {
         return scope;
     }
 
-    /** The name of the node and a suffix, which is new for each call of {@link LeaseArbiter#acquire}; at most 320 bytes. */
+    /** The node's name and a suffix, which is new for each call of {@link LeaseArbiter#acquire}; at most 320 bytes. */
     public String holder() {
         return holder;
     }

@@ -7,8 +7,8 @@ import io.barrel.p2p.event.NodeEvent;
  * minute for each lease.
  *
  * @param lease the {@linkplain LeaseRequest#name name} of the lease
- * @param cause {@code arbiter_failed} if the arbiter fails or does not answer, {@code held_elsewhere} if it has refused for
- *     twice the duration of a lease
+ * @param cause {@code arbiter_failed} if the arbiter fails or does not answer, {@code held_elsewhere} if it has refused
+ *     for twice the duration of a lease
  */
 public record LeaseUnavailable(String lease, String cause) implements NodeEvent {
 

@@ -115,8 +115,8 @@ public interface ReplicatedMap<K, V> {
     Subscription listen(MapListener<K, V> listener);
 
     /**
-     * As {@link #listen(MapListener)}, for one key: calls the listener if the key has a value, and then for every change
-     * of that key, including its expiry and {@link #clear}.
+     * As {@link #listen(MapListener)}, for one key: calls the listener if the key has a value, and then for every
+     * change of that key, including its expiry and {@link #clear}.
      *
      * @throws IllegalArgumentException if the key cannot be serialized or is too large
      */

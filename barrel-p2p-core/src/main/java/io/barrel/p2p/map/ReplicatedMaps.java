@@ -25,8 +25,8 @@ public interface ReplicatedMaps {
      * object for them.
      *
      * @param name 1 to {@value #MAX_NAME} bytes of UTF-8, without control characters
-     * @param keys for any format but {@link MapFormat#TEXT} and {@link MapFormat#BYTES} the node indexes the deserialized
-     *     keys at the first use. Calls with an equal format share that index, so do not create a format for each call
+     * @param keys for any format but {@link MapFormat#TEXT} and {@link MapFormat#BYTES} the node indexes the
+     *     deserialized keys on first use. Calls with an equal format share that index, so reuse the format
      * @param options apply to writes through the returned object
      * @throws IllegalArgumentException if the name is not valid
      */

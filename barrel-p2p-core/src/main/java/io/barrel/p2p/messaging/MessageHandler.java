@@ -15,12 +15,12 @@ import java.util.function.Function;
 public interface MessageHandler {
 
     /**
-     * Handles a message. The next one of the same sender follows when this method has returned, whether or not the reply is
-     * complete.
+     * Handles a message. The next one of the same sender follows when this method has returned, whether or not the
+     * reply is complete.
      *
      * @return the reply, at most {@link Messaging#MAX_PAYLOAD} bytes, which may complete later and must not be changed
-     *     then; ignored if the sender wants none. If it fails, the sender gets a {@link MessagingFailure#REMOTE_ERROR}, and
-     *     this node logs that at debug level only
+     *     then; ignored if the sender wants none. If it fails, the sender gets a {@link MessagingFailure#REMOTE_ERROR},
+     *     and this node logs that at debug level only
      * @throws Exception logged as a warning; the sender gets a {@link MessagingFailure#REMOTE_ERROR} with its message
      */
     CompletionStage<ByteBuffer> onMessage(Message message) throws Exception;

@@ -4,8 +4,8 @@ import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * A message was not delivered, or not answered. The text names node and address and says what to do, on one line. If the
- * handler itself failed, it is a {@link RemoteErrorException}.
+ * A message was not delivered, or not answered. The text names node and address and says what to do, on one line. If
+ * the handler itself failed, it is a {@link RemoteErrorException}.
  */
 public sealed class MessagingException extends RuntimeException permits RemoteErrorException {
 

@@ -33,16 +33,16 @@ public final class RemoteErrorException extends MessagingException {
     }
 
     /**
-     * Further details from the handler, read-only; empty if there are none. Clients of services read the exceptions that a
-     * service declares from it.
+     * Further details from the handler, read-only; empty if there are none. Clients of services read the exceptions
+     * that a service declares from it.
      */
     public ByteBuffer payload() {
         return payload == null ? MessageFrame.NO_PAYLOAD : payload.asReadOnlyBuffer();
     }
 
     /**
-     * What the handler failed with: the code of a {@link CodedException}, or else the name of the exception's class. Empty
-     * if the other node does not say, as those of release 1.
+     * What the handler failed with: the code of a {@link CodedException}, or else the name of the exception's class.
+     * Empty if the other node does not say, as those of release 1.
      */
     public String error() {
         return error;

@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param maxInFlight how many requests of other nodes for routes this node handles at once, and how many of its own it
  *     makes; 1 to 65,536
- * @param cacheSweepPeriod how long a route is remembered, and how often a direct connection is tried again, 100 ms to 1 h
+ * @param cacheSweepPeriod how long a route is remembered, and how often a direct connection is retried, 100 ms to 1 h
  * @param castMaxInFlight relayed one-way messages in flight to one node, 1 to 65,536
  */
 public record RelayConfig(int maxInFlight, Duration cacheSweepPeriod, int castMaxInFlight) {

@@ -9,8 +9,8 @@ import java.time.Duration;
  *
  * @param antiEntropyPeriod time between two comparisons with a random neighbour, ± 25 %; 1 s to 1 h
  * @param maxClockSkew how far a timestamp of another node may be ahead of the clock here; 1 s to 1 h
- * @param tombstoneRetention how long the tombstone of a removed key or a finished reminder is kept, unless there are too
- *     many; 1 min to 365 days. A node that was down for longer copies maps and reminders afresh
+ * @param tombstoneRetention how long the tombstone of a removed key or a finished reminder is kept, unless there are
+ *     too many; 1 min to 365 days. A node that was down for longer copies maps and reminders afresh
  */
 public record ReplicaConfig(Duration antiEntropyPeriod, Duration maxClockSkew, Duration tombstoneRetention) {
 

@@ -8,8 +8,8 @@ import java.util.List;
  * A revocation as this node holds it.
  *
  * @param node the name that is barred
- * @param keys fingerprints of the keys that are barred with it, whatever name they are presented for: SHA-256 of the raw public key,
- *     lower-case hex, ascending; at most 32
+ * @param keys fingerprints of the keys that are barred with it, whatever name they are presented for: SHA-256 of the
+ *     raw public key, lower-case hex, ascending; at most 32
  * @param reason the reason that its issuer gave; one line without control characters
  * @param issuedAt when it was issued, by the clock of its issuer
  * @param issuer the node that issued it
@@ -35,8 +35,8 @@ public record Revocation(
         /** Name and keys are barred. */
         IN_FORCE,
         /**
-         * An operator has pinned a key for the node since. The name and that key are not barred by it any more; its other
-         * keys are.
+         * An operator has pinned a key for the node since. The name and that key are not barred by it any more; its
+         * other keys are.
          */
         LIFTED,
         /** None: its issuer is not, or no longer, in {@code auth.revokers}. */

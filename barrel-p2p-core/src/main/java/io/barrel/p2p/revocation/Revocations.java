@@ -19,12 +19,12 @@ public interface Revocations {
     int MAX_REVOCATIONS = 4_096;
 
     /**
-     * Revokes a node: its links to this node end at once, and no new one is accepted. May be repeated, for example after
-     * its key has changed: the later revocation bars the keys of the former as well.
+     * Revokes a node: its links to this node end at once, and no new one is accepted. May be repeated, for example
+     * after its key has changed: the later revocation bars the keys of the former as well.
      *
      * @param node the node to revoke; it need not be a member, or known at all
-     * @param reason the reason, for operators; in any language, up to {@link #MAX_REASON} characters of ASCII or a quarter
-     *     of that of any others
+     * @param reason the reason, for operators; in any language, up to {@link #MAX_REASON} characters of ASCII or a
+     *     quarter of that of any others
      * @return completes with the revocation once it is on disk here. Fails with {@link java.io.UncheckedIOException} if
      *     it could not be written; it is then sent to others and in force here, but only until this node stops. Fails
      *     with {@link IllegalStateException} if this node is not running or holds {@link #MAX_REVOCATIONS}

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface Roster {
 
-    /** All known members, this node included, by name; without those that have been gone for longer than the retention. */
+    /** All known members, this node included, by name; without those gone for longer than the retention. */
     List<Member> members();
 
     /** How many members have that status. */

@@ -151,9 +151,9 @@ public final class JobOptions {
         }
 
         /**
-         * Sets {@link JobOptions#initialDelay}, 0 to 1 day; 0 if not set. It counts from the start of the node, or from when
-         * the job is scheduled if that is later. Other nodes run the job meanwhile; if none can, its ticks are missed
-         * ticks. Each node applies its own value.
+         * Sets {@link JobOptions#initialDelay}, 0 to 1 day; 0 if not set. It counts from the start of the node, or from
+         * when the job is scheduled if that is later. Other nodes run the job meanwhile; if none can, its ticks are
+         * missed ticks. Each node applies its own value.
          */
         public Builder initialDelay(Duration initialDelay) {
             this.initialDelay = initialDelay;

@@ -128,8 +128,8 @@ public final class Reminder {
     }
 
     /**
-     * How long its handler may take before it is interrupted and the attempt counts as failed, 1 s to 3,650 days. If not
-     * set, the timeout of the handler applies, if it has one. See {@link JobOptions.Builder#timeout}.
+     * How long its handler may take before it is interrupted and the attempt counts as failed, 1 s to 3,650 days. If
+     * not set, the timeout of the handler applies, if it has one. See {@link JobOptions.Builder#timeout}.
      *
      * @throws IllegalArgumentException if the time is out of bounds
      */

@@ -53,8 +53,8 @@ public interface Schedules {
 
     /**
      * Runs a job once, on one of its nodes, even if it is paused; its retries then wait for {@link #resume}. Its next
-     * tick stays as it is; a fixed delay counts from the end of this run. If an attempt is pending, that one begins now;
-     * if a tick is due within a second, that tick is the run. Any node may be asked.
+     * tick stays as it is; a fixed delay counts from the end of this run. If an attempt is pending, that one begins
+     * now; if a tick is due within a second, that tick is the run. Any node may be asked.
      *
      * @return completes when the request is on the disk of this node and is being replicated, not when the job has run.
      *     Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not
@@ -66,8 +66,8 @@ public interface Schedules {
     }
 
     /**
-     * Interrupts the run of a job, on whichever node it is. The attempt counts as failed, so the next one follows unless
-     * the job is paused.
+     * Interrupts the run of a job, on whichever node it is. The attempt counts as failed, so the next one follows
+     * unless the job is paused.
      *
      * @return completes and fails as {@link #runNow}; refused if the job is not running, or runs on a node of release 2
      */

@@ -98,8 +98,8 @@ public final class TopicStatus {
 
     /**
      * The last 20 times that a handler ended on any node, the latest first, as far as this node knows. A node that has
-     * just started knows the last run of each reminder that repeats or has failed, and those of the last 10 minutes. Runs
-     * that were interrupted because their node stopped are left out.
+     * just started knows the last run of each reminder that repeats or has failed, and those of the last 10 minutes.
+     * Runs that were interrupted because their node stopped are left out.
      */
     public List<JobRun> lastRuns() {
         return lastRuns;

@@ -31,11 +31,11 @@ public final class Scope implements PartConfig {
     /**
      * The scope of a node.
      *
-     * @param application the same on all nodes that run the same application; null if it is not known. Other nodes need it
-     *     to keep one leader while a rolling update turns the scope on, and to report a {@link NameConflict}
+     * @param application the same on all nodes that run the same application; null if it is not known. Other nodes need
+     *     it to keep one leader while a rolling update turns the scope on, and to report a {@link NameConflict}
      * @param name the name of the scope, such as that of the application; null for cluster-wide names
-     * @throws InvalidConfigurationException if one of them is empty, has more than {@value #MAX_NAME} characters, or has
-     *     a control character
+     * @throws InvalidConfigurationException if one of them is empty, has more than {@value #MAX_NAME} characters, or
+     *     has a control character
      */
     public static Scope of(@Nullable String application, @Nullable String name) {
         check(application, "is not a valid name of an application");

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param trustMode what happens to a peer without a pin
  * @param handshakeTimeout timeout of the whole handshake
  * @param timestampWindow how far a peer's wall clock may be off
- * @param cookieOnlyNodes patterns of peers that are let in by the cookie alone; {@code *} may stand for a side of the name
+ * @param cookieOnlyNodes patterns of peers admitted by the cookie alone; {@code *} may stand for a side of the name
  * @param maxPins the maximum number of pins in the trust store
  * @param revokers fingerprints of the keys whose revocations count on this node
  * @param cookie the shared secret of the cluster

@@ -12,8 +12,8 @@ public interface CertificateSource {
     NodeCertificate current();
 
     /**
-     * Calls a listener with every later certificate until the registration is closed, on any thread but a node's loop. One that
-     * cannot be used is not passed on; the source logs it.
+     * Calls a listener with every later certificate until the registration is closed, on any thread but a node's loop.
+     * One that cannot be used is not passed on; the source logs it.
      */
     Registration onChange(Consumer<NodeCertificate> listener);
 

@@ -94,8 +94,8 @@ public final class NodeCertificate {
      * A certificate that was created elsewhere, with its private key. Who signed it and when it expires does not
      * matter.
      *
-     * @throws MalformedInputException if they do not belong together, or cannot be used: the key must be an EC key on P-256 or
-     *     an RSA key of at least 2,048 bits that can be read, and be allowed to sign
+     * @throws MalformedInputException if they do not belong together, or cannot be used: the key must be an EC key on
+     *     P-256 or an RSA key of at least 2,048 bits that can be read, and be allowed to sign
      */
     public static NodeCertificate of(PrivateKey privateKey, X509Certificate x509) {
         requireUsable(x509.getPublicKey());

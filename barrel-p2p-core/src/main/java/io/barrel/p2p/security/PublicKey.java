@@ -30,7 +30,7 @@ public final class PublicKey {
     }
 
     /**
-     * The key of that Base64 text (RFC 4648), or of the PEM block of a public key (RFC 8410). Blanks and line ends do not matter.
+     * The key of that Base64 text (RFC 4648), or of the PEM block of a public key (RFC 8410). Whitespace is ignored.
      *
      * @throws MalformedInputException saying what it is instead, such as a private key
      */

@@ -56,7 +56,8 @@ public interface ServiceRegistry {
      * at most, within the timeout. If this node has just started and knows no instance, it waits until it has learned
      * what the cluster offers; so does {@link #cast}.
      *
-     * @return the reply; fails with {@link NoSuchServiceException} or {@link io.barrel.p2p.messaging.MessagingException}
+     * @return the reply; fails with {@link NoSuchServiceException} or
+     *     {@link io.barrel.p2p.messaging.MessagingException}
      */
     default CompletionStage<ByteBuffer> call(String service, ByteBuffer payload, Duration timeout) {
         return call(service, payload, Map.of(), timeout);
@@ -66,8 +67,8 @@ public interface ServiceRegistry {
     CompletionStage<ByteBuffer> call(String service, ByteBuffer payload, Map<String, String> context, Duration timeout);
 
     /**
-     * As {@link #call(String, ByteBuffer, Map, Duration)}, with an instance that the caller chooses. Suspected instances
-     * are offered to the choice only if all are suspected.
+     * As {@link #call(String, ByteBuffer, Map, Duration)}, with an instance that the caller chooses. Suspected
+     * instances are offered to the choice only if all are suspected.
      */
     CompletionStage<ByteBuffer> call(
             String service, ByteBuffer payload, Map<String, String> context, Duration timeout, InstanceChoice choice);

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * According to this node, partitions have another owner, or none any longer. A hand-over is usually two events: one without an owner, then
- * one without a former owner. Events may be dropped, so use them for logs and pages; code that works on partitions is a
- * {@link ShardListener}.
+ * According to this node, partitions have another owner, or none any longer. A hand-over is usually two events: one
+ * without an owner, then one without a former owner. Events may be dropped, so use them for logs and pages; code that
+ * works on partitions is a {@link ShardListener}.
  *
  * @param group the name of the group
  * @param partitions the partitions that changed in this way at once, in order

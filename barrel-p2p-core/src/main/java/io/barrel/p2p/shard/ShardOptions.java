@@ -55,8 +55,9 @@ public final class ShardOptions {
     }
 
     /**
-     * How many calls of {@link ShardListener#releasing} may run, and block, at once; as many of {@link ShardListener#lost}.
-     * Lower it if the calls queue for a lock or a connection, because that counts against the {@link #releaseTimeout}.
+     * How many calls of {@link ShardListener#releasing} may run, and block, at once; as many of
+     * {@link ShardListener#lost}. Lower it if they queue for a lock or connection: that counts against the
+     * {@link #releaseTimeout}.
      */
     public int releaseThreads() {
         return releaseThreads;
@@ -91,8 +92,8 @@ public final class ShardOptions {
         }
 
         /**
-         * Sets {@link ShardOptions#releaseThreads}, 1 to {@value #MAX_THREADS}; 64 if not set, so that 256 partitions which
-         * take 4 s each are released within a stop timeout of 20 s.
+         * Sets {@link ShardOptions#releaseThreads}, 1 to {@value #MAX_THREADS}; 64 if not set, so that 256 partitions
+         * which take 4 s each are released within a stop timeout of 20 s.
          */
         public Builder releaseThreads(int releaseThreads) {
             this.releaseThreads = releaseThreads;

@@ -90,8 +90,8 @@ public final class ShardStatus {
     }
 
     /**
-     * The longest time for which one of the {@linkplain #unowned unowned} partitions has had no owner; zero if there is none. The time in
-     * which this node waited for its cluster after a start does not count.
+     * The longest time for which one of the {@linkplain #unowned unowned} partitions has had no owner; zero if there is
+     * none. The time in which this node waited for its cluster after a start does not count.
      */
     public Duration vacancy() {
         return vacancy;
@@ -122,14 +122,14 @@ public final class ShardStatus {
         return conflicting;
     }
 
-    /** How many partitions this node has whose call of {@link ShardListener#acquired} waits for a thread or still runs. */
+    /** How many partitions this node has whose {@link ShardListener#acquired} waits for a thread or still runs. */
     public int acquiring() {
         return acquiring;
     }
 
     /**
-     * The partitions that nobody serves because {@link ShardListener#acquired} threw on this node, in order. Between the
-     * attempts, all nodes count them as {@linkplain #unowned unowned}.
+     * The partitions that nobody serves because {@link ShardListener#acquired} threw on this node, in order. Between
+     * the attempts, all nodes count them as {@linkplain #unowned unowned}.
      */
     public List<Integer> failed() {
         return failed;

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The synchronization of a node at one moment, and how much it holds. All numbers are 0 while it is stopped. Immutable. */
+/** A node's synchronization at one moment, and how much it holds. All numbers are 0 while it is stopped. Immutable. */
 public final class SyncStatus {
 
     /**
@@ -132,8 +132,8 @@ public final class SyncStatus {
     }
 
     /**
-     * Names the horizon and a member that may have missed tombstones which were {@linkplain #droppedEarly dropped early},
-     * until about an hour after that member has returned or was given up; otherwise empty.
+     * Names the horizon and a member that may have missed tombstones {@linkplain #droppedEarly dropped early}, until
+     * about an hour after it returned or was given up; otherwise empty.
      */
     public Optional<String> missedRemovals() {
         return Optional.ofNullable(missedRemovals);
@@ -150,8 +150,8 @@ public final class SyncStatus {
     }
 
     /**
-     * How many entries the node has moved to files of their own since its last start, because it copied afresh or because a
-     * merge with another cluster replaced them.
+     * How many entries the node has moved to files of their own since its last start, because it copied afresh or
+     * because a merge with another cluster replaced them.
      */
     public long setAside() {
         return setAside;

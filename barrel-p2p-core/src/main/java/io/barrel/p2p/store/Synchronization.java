@@ -23,8 +23,8 @@ public interface Synchronization {
     CompletionStage<Void> whenSynchronized();
 
     /**
-     * Blocks until the node is synchronized, for a limited time on the node's clock: in a cluster of the test kit that is in
-     * memory, this makes virtual time pass.
+     * Blocks until the node is synchronized, for a limited time on the node's clock: in a cluster of the test kit that
+     * is in memory, this makes virtual time pass.
      *
      * @param timeout 1 ms to a day
      * @return whether it is synchronized

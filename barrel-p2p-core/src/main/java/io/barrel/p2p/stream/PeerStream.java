@@ -13,11 +13,12 @@ import java.util.concurrent.Flow;
  * arrive in order and once, also if the link between the nodes is lost and re-established. Backpressure makes the
  * writer wait for the reader: at most a few hundred KiB to a few MiB are in flight.
  *
- * <p>There are two ways to read and to write: {@link #input} and {@link #output} block, {@link #received}, {@link #sender}
- * and {@link #write} do not. Use one way for each direction, from one thread at a time. If the stream fails, all of them fail with {@link StreamException}.
+ * <p>There are two ways to read and to write: {@link #input} and {@link #output} block, {@link #received},
+ * {@link #sender} and {@link #write} do not. Use one way for each direction, from one thread at a time. If the stream
+ * fails, all of them fail with {@link StreamException}.
  *
- * <p>All streams share half of the node's memory for outgoing data. Each takes 512 KB, and up to 8 MB under load; a quarter is reserved for
- * new streams. Writes that do not wait may use another quarter together, beyond 512 KB for each stream.
+ * <p>All streams share half of the node's memory for outgoing data. Each takes 512 KB, and up to 8 MB under load; a
+ * quarter is reserved for new streams. Asynchronous writes may use another quarter together, beyond 512 KB per stream.
  */
 public interface PeerStream extends AutoCloseable {
 
@@ -34,8 +35,8 @@ public interface PeerStream extends AutoCloseable {
     Map<String, String> context();
 
     /**
-     * The bytes that the other application writes. Reading blocks until there are some. Closing it does nothing: close the
-     * stream itself.
+     * The bytes that the other application writes. Reading blocks until there are some. Closing it does nothing: close
+     * the stream itself.
      */
     InputStream input();
 
@@ -47,8 +48,8 @@ public interface PeerStream extends AutoCloseable {
     OutputStream output();
 
     /**
-     * The bytes that the other application writes, in read-only buffers, for one subscriber. It is called on threads of the node that complete futures, and must not block
-     * for long.
+     * The bytes that the other application writes, in read-only buffers, for one subscriber. It is called on threads of
+     * the node that complete futures, and must not block for long.
      */
     Flow.Publisher<ByteBuffer> received();
 
@@ -83,10 +84,10 @@ public interface PeerStream extends AutoCloseable {
     void reset(int code);
 
     /**
-     * Ends the stream. Does not block. If this application has {@linkplain #finish finished} before, the other one still reads
-     * what was written; if this application has left something unread, the stream is reset when the other one has read everything, or
-     * nothing for 30 s. Otherwise the stream is reset there with code 0, so that a part is not mistaken for the whole; but not if
-     * this application has written nothing and read everything. Does nothing if the stream has ended.
+     * Ends the stream. Does not block. If this application has {@linkplain #finish finished} before, the other one
+     * still reads what was written; if this one left something unread, the stream is reset when the other one has read
+     * everything, or nothing for 30 s. Otherwise the stream is reset there with code 0, so that a part is not mistaken
+     * for the whole; but not if this one wrote nothing and read everything. Does nothing after its end.
      */
     @Override
     void close();

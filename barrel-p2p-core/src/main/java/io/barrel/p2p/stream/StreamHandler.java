@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 public interface StreamHandler {
 
     /**
-     * Reads and writes a stream, and may block for as long as it lasts. When this method returns, the stream is {@linkplain
-     * PeerStream#finish finished} and {@linkplain PeerStream#close closed}.
+     * Reads and writes a stream, and may block for as long as it lasts. When this method returns, the stream is
+     * {@linkplain PeerStream#finish finished} and {@linkplain PeerStream#close closed}.
      *
      * @throws Exception logged as a warning, and resets the stream with {@link PeerStream#FAILED}. A {@link
      *     StreamException}, which says that the stream has ended already, is logged at debug level

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All targets as one: the input chooses. A process for each target takes longer to start than the short run gives it. */
+/** All targets as one: the input chooses. A process per target takes longer to start than the short run gives it. */
 class AnyTarget {
 
     /** Begins the line that reports the first input of a target. */

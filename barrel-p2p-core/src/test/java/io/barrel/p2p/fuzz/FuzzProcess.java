@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Fuzzes one target after the other, each in a process of its own: there is one fuzzer to a process. */
 final class FuzzProcess {
 
-    /** Guards of Jazzer against injections, such as of SQL, of which there are none here: they double the time to begin. */
+    /** Jazzer's guards against injections, such as of SQL, of which there are none here: they double the start time. */
     private static final String SANITIZERS = Stream.of(
                     "BigDecimal",
                     "ClojureLangHooks",
@@ -87,7 +87,10 @@ final class FuzzProcess {
         }
     }
 
-    /** For each choice of {@link AnyTarget}, which is the last byte. They are long, as the fuzzer makes none that is longer than those it is given. */
+    /**
+     * For each choice of {@link AnyTarget}, which is the last byte. They are long, as the fuzzer makes none that is
+     * longer than those it is given.
+     */
     private void writeFirstInputs(Path corpus) throws IOException {
         Random random = new Random(seed);
         for (int choice = 0; choice < FuzzTarget.all().size(); choice++) {

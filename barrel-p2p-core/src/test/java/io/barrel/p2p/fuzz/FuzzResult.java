@@ -38,7 +38,9 @@ record FuzzResult(FuzzTarget target, int exit, long executions, long perSecond, 
         return found;
     }
 
-    /** Whether it ran and found nothing: a fuzzer that did not run has shown nothing, and one that sees no code fuzzes blindly. */
+    /**
+     * Whether it ran and found nothing: a fuzzer that did not run shows nothing, and one that sees no code is blind.
+     */
     boolean isGood() {
         return exit == 0 && executions > 0 && coverage > 0 && finding.isEmpty();
     }

@@ -8,14 +8,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
- * The inputs of one try of a {@link Property}, which depend only on its seed. All bounds are inclusive. Edge cases, small
- * numbers and repeated elements are far more frequent than in a uniform distribution.
+ * The inputs of one try of a {@link Property}, which depend only on its seed. All bounds are inclusive. Edge cases,
+ * small numbers and repeated elements are far more frequent than in a uniform distribution.
  */
 public final class Inputs {
 
     private static final int DEFAULT_MAX_SIZE = 255;
 
-    /** One in this many values is an edge case, and one in this many tries has only edge cases, so that they coincide. */
+    /** One in this many values is an edge case, and one in this many tries has only edge cases, so they coincide. */
     private static final int RARITY = 16;
 
     private final RandomGenerator random;

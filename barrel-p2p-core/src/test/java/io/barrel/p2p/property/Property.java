@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that must pass for any {@link Inputs}, its only parameter. Each try has a new random seed, and all tries share the
- * test instance. A failure names its seed, and {@code -Dproperty.seed} repeats that one try.
+ * A test that must pass for any {@link Inputs}, its only parameter. Each try has a new random seed, and all tries share
+ * the test instance. A failure names its seed, and {@code -Dproperty.seed} repeats that one try.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

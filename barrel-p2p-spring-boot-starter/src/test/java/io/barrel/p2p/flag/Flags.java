@@ -10,8 +10,8 @@ public interface Flags {
      * Raises a flag, here at once and elsewhere soon.
      *
      * @param flag its name, 1 to 512 bytes of UTF-8
-     * @return completes, on a thread of the node that may be blocked, when it is up here; fails with {@link IllegalStateException} if the name is out
-     *     of bounds, this node has raised too many, or does not run
+     * @return completes, on a thread of the node that may be blocked, when it is up here; fails with
+     *     {@link IllegalStateException} if the name is out of bounds, this node has raised too many, or does not run
      */
     CompletionStage<Void> raise(String flag);
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The applications of a simulated cluster: each has a cache before one database that all reach, whatever the cluster's network does. */
+/** Simulated applications: each has a cache before one database that all reach, whatever the cluster's network does. */
 final class CacheWorkload implements SimProtocols.Listener {
 
     private static final String CACHE = "prices";

@@ -24,7 +24,7 @@ final class DeployedNode {
     /** Virtual time; -1 while it is not paused. */
     long pausedAt = -1;
 
-    /** The true time at which it first went down or was paused since it last ran beside a peer for a while; 0 if it did not. */
+    /** The true time when it first went down or was paused since it last ran beside a peer for a while; 0 if never. */
     long downSince;
 
     /** The true time at which it last stopped running. */

@@ -432,7 +432,7 @@ final class Deployment implements SimProtocols.Listener {
         start(nodes(node -> !node.isUp()));
     }
 
-    /** Waits until all nodes, which must run and reach each other, are right and quiet; records it if they never are. */
+    /** Waits until all nodes, which must run and reach each other, are right and quiet; records it if not. */
     void verify() {
         long begun = wall();
         List<Violation> last = new ArrayList<>();

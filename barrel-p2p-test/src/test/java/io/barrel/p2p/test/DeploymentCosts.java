@@ -48,7 +48,7 @@ final class DeploymentCosts {
                 : List.of(new Violation(Violation.Kind.NEVER_QUIET, "each node sends " + rate + " B/s"));
     }
 
-    /** Checks that a node counts heap only for the entries that it shows, and for values that expired after that time. */
+    /** Checks that a node counts heap only for entries it shows, and for values that expired after that time. */
     List<Violation> checkHeap(DeployedNode node, long expiredBefore) {
         long needed = 0;
         for (RecordedChange write : record.changes()) {

@@ -90,7 +90,7 @@ final class DeploymentIncidents {
         }
     }
 
-    /** A node is away for weeks, in which its entries are removed. It returns to running nodes, or all start together. */
+    /** A node is away for weeks, while its entries are removed. It returns to running nodes, or all start together. */
     void lateReturn(DeployedNode node) {
         List<DeployedNode> peers = deployment.nodes(node::reaches);
         if (peers.isEmpty()) {

@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Weeks of an ordinary deployment, all by one seed. Each seed uses a random part of the kinds of steps, which makes long
- * sequences of few kinds likely (Groce and others, "Swarm Testing", ISSTA 2012). Each step has its own randomness, so
- * that steps can be left out to find those that a violation needs.
+ * Weeks of an ordinary deployment, all by one seed. Each seed uses a random part of the kinds of steps, which makes
+ * long sequences of few kinds likely (Groce and others, "Swarm Testing", ISSTA 2012). Each step has its own randomness,
+ * so that steps can be left out to find those that a violation needs.
  */
 final class DeploymentScenario {
 
@@ -200,7 +200,7 @@ final class DeploymentScenario {
         }
     }
 
-    /** Mostly the next step follows at once. Sometimes, and more often in a partition, neighbours compare themselves. */
+    /** Mostly the next step follows at once. Sometimes, and more often in a partition, neighbours sync. */
     private void rest(Action after) {
         boolean partitioned = !deployment.nodes(node -> node.side != 0).isEmpty();
         if (after == Action.MANY_ENTRIES || random.nextInt(partitioned && after == Action.REQUESTS ? 2 : 12) == 0) {

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 
 /**
  * Plays seeds of the {@link DeploymentScenario} and prints the progress. {@code -Dsim.seeds} and {@code -Dsim.from}
- * choose a range. {@code -Dsim.seed} plays one seed, or several with commas, and prints what happened in the fewest steps that still fail.
- * {@code -Dsim.shrink=DELETED} prints those steps for each seed with that {@linkplain Kind kind} of violation.
+ * choose a range. {@code -Dsim.seed} plays one seed, or several with commas, and prints what happened in the fewest
+ * steps that still fail. {@code -Dsim.shrink=DELETED} prints those steps for each seed with that {@linkplain Kind kind}
+ * of violation.
  */
 final class DeploymentSeeds {
 

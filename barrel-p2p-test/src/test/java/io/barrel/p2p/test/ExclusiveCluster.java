@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Nodes in virtual time with an arbiter in memory, which each reaches over a connection that a test can break or slow. */
+/** Nodes in virtual time with an arbiter in memory, which each reaches over a connection a test can break or slow. */
 final class ExclusiveCluster implements AutoCloseable {
 
     static final Duration LEASE = LeaseConfig.DEFAULT.duration();

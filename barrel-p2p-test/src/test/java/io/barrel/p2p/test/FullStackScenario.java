@@ -70,8 +70,8 @@ class FullStackScenario extends FaultScenario {
     }
 
     /**
-     * Other nodes learn that the node leaves: the faults of the network are repaired before, and messages arrive. If the node is alone
-     * nevertheless and keeps running, nodes that dial it may consider it alive.
+     * Other nodes learn that the node leaves: the faults of the network are repaired before, and messages arrive. If
+     * the node is alone nevertheless and keeps running, nodes that dial it may consider it alive.
      */
     @Override
     void leave(int index) {

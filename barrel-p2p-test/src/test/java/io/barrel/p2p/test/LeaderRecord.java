@@ -42,7 +42,7 @@ final class LeaderRecord {
         return given.stream().filter(each -> each.leadership().isHeld()).toList();
     }
 
-    /** At most one is held, the arbiter counts its node as the holder, and each fence is greater than the one before. */
+    /** At most one is held, the arbiter counts its node as the holder, and each fence is greater than the last. */
     void check() {
         String seed = "seed " + cluster.nodes.seed();
         assertThat(held())

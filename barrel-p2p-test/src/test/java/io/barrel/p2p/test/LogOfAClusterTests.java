@@ -44,7 +44,7 @@ class LogOfAClusterTests {
         }
     }
 
-    /** What happened, without names. Of sentences about the same, such as members that fail one after the other, the last. */
+    /** What happened, without names. Of sentences about the same, such as members that fail in sequence, the last. */
     private List<String> logLines(TestNode node) {
         Deque<String> story = new ArrayDeque<>();
         for (ILoggingEvent event : logged.events()) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
  *   <li>restarted peer with the same key is not reachable again: {@code
  *       OverlayTests.nodeThatRestartsBeforeItsCrashIsNoticedIsReachableAgain}, {@code
  *       LinkTableTests.newerIncarnationEndsTheOldLinkFirst}
- *   <li>simultaneous dial leaves zero or two links: {@code LinkTableTests.crossingDialsKeepTheDialOfTheSmallerName}, {@code
- *       OverlayTests.fault3TwoNodesThatJoinEachOtherAtTheSameMomentAgree}
+ *   <li>simultaneous dial leaves zero or two links: {@code LinkTableTests.crossingDialsKeepTheDialOfTheSmallerName},
+ *       {@code OverlayTests.fault3TwoNodesThatJoinEachOtherAtTheSameMomentAgree}
  *   <li>late NEIGHBOR_REPLY re-adds a dead peer: {@code HyParViewTests.lateReplyReaddsNobodyAndEndsTheOtherSidesEdge}
  *   <li>partition longer than the passive view's refill, then heal: {@code
  *       IslandTests.halvesThatForgotEachOtherMergeWithinMinutes}

@@ -72,13 +72,13 @@ class RandomScenarioTests {
         play(seeds(SEEDS), FaultScenario::new);
     }
 
-    /** Rosters, services and maps are the same and right, each broadcast is delivered once, and no event was wrong meanwhile. */
+    /** Rosters, services and maps are correct, each broadcast is delivered once, and no event was wrong meanwhile. */
     @Test
     void allNodesConvergeUnderRandomFaults() {
         play(seeds(WHOLE_SEEDS, WHOLE_REGRESSIONS), FullStackScenario::new);
     }
 
-    /** Each message is handled once at most and in its order, each call ends once, and everybody answers everybody in the end. */
+    /** Each message is handled once at most and in its order, each call ends once, and all answer all in the end. */
     @Test
     void messagesKeepTheirGuarantees() {
         play(seeds(WHOLE_SEEDS), MessagingScenario::new);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One write, removal, {@code clear}, schedule, cancel or firing, as the application saw it. Times are true times of day. */
+/** One write, removal, {@code clear}, schedule, cancel or firing, as the application saw it. Times are true times. */
 final class RecordedChange {
 
     static final long NEVER = Long.MAX_VALUE;
@@ -54,7 +54,7 @@ final class RecordedChange {
 
     boolean acknowledged;
 
-    /** Its last copy was on a node that stopped in order beside a reachable peer, so no destroyed disk excuses its loss. */
+    /** Its last copy was on a node stopped gracefully beside a reachable peer, so no lost disk excuses its loss. */
     boolean owed;
 
     /** Null while its tombstone must be kept; then the keys that may have an older value again, with the reason. */

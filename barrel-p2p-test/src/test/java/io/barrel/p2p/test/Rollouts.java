@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Three replicas with a job, reminders, locks, shards and a map. Two are replaced in turn by pods with new names and empty disks;
- * every tenth crashes. The third stays, so that it collects whatever the others leave behind.
+ * Three replicas with a job, reminders, locks, shards and a map. Two are replaced in turn by pods with new names and
+ * empty disks; every tenth crashes. The third stays, so that it collects whatever the others leave behind.
  */
 public final class Rollouts implements AutoCloseable {
 
@@ -106,7 +106,7 @@ public final class Rollouts implements AutoCloseable {
         return node.p2p().maps().map("shop", MapFormat.TEXT, MapFormat.TEXT);
     }
 
-    /** Rests, replaces ten pods, and lets the remainder of a period pass. The test kit skips idle time if that is more than an hour. */
+    /** Rests, replaces ten pods, and lets the rest of a period pass. The test kit skips idle time of over an hour. */
     public Round round(Duration period) {
         Duration end = cluster.now().plus(period);
         long beforeRest = sent();

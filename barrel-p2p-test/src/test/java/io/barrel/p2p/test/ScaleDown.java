@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Nodes of a cluster are stopped at about the same time, some of them killed: when does each node that stays know of each of them? */
+/** Nodes of a cluster are stopped almost together, some killed: when does each node that stays know of each of them? */
 public final class ScaleDown implements SimProtocols.Listener {
 
     private static final int STEP = 10;
@@ -95,12 +95,12 @@ public final class ScaleDown implements SimProtocols.Listener {
         }
     }
 
-    /** For each node that stays and each that left: how long after the last stop it knew; {@link Long#MAX_VALUE} if it did not. */
+    /** For each survivor and each that left: how long after the last stop it knew; {@link Long#MAX_VALUE} if never. */
     public List<Long> left() {
         return times(stopped, left, index -> last);
     }
 
-    /** For each node that stays and each that was killed: how long after that it knew; {@link Long#MAX_VALUE} if it did not. */
+    /** For each survivor and each that was killed: how long after that it knew; {@link Long#MAX_VALUE} if never. */
     public List<Long> dead() {
         return times(killed, dead, killed::get);
     }

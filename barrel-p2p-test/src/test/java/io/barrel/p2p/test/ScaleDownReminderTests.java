@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two of five nodes remain and fire all reminders, also if one of them got a neighbour whose capabilities it did not know. */
+/** Two of five nodes remain and fire all reminders, also if one got a neighbour whose capabilities it did not know. */
 class ScaleDownReminderTests {
 
     private static final int NODES = 5;

@@ -46,7 +46,7 @@ class ScaleDownTests {
         watch(6, pairs, 5, 0, 10, seed);
     }
 
-    /** It loses its neighbours twice, and the second series of probes picks members that the first is still dialling. */
+    /** It loses its neighbours twice, and the second probe series picks members that the first is still dialling. */
     @Test
     void lastNodeLearnsOfEachDeath() {
         SimCluster cluster = cluster(100, HyParViewConfig.DEFAULT, 4);

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Applications in one cluster that each have a job, an election, shards and a cache called "cleanup", and their record. */
+/** Applications in one cluster each with a job, an election, shards and a cache called "cleanup", and their record. */
 final class ScopedApplications implements AutoCloseable {
 
     static final String NAME = "cleanup";

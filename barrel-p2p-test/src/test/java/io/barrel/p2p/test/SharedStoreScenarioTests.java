@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random deployments with a database, judged by a record of what was acknowledged. {@code -Ddatabase.seeds} plays more. */
+/** Random deployments with a database, judged by a record of acknowledgements. {@code -Ddatabase.seeds} plays more. */
 @Tag("long")
 @ParameterizedClass
 @MethodSource("seeds")

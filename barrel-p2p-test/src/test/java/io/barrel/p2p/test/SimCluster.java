@@ -120,7 +120,7 @@ public final class SimCluster {
         return this;
     }
 
-    /** Whether the host of a crashed node reports its port as closed. By default it is silent, as after a power failure. */
+    /** Whether a crashed node's host reports its port as closed. By default it is silent, as after a power failure. */
     public SimCluster icmp(boolean on) {
         requireNotStarted();
         icmp = on;

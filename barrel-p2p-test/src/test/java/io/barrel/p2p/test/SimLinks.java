@@ -193,7 +193,7 @@ final class SimLinks {
         }
     }
 
-    /** Dials all contacts that are not known at once, as a real node nearly does, and joins through one that answers. */
+    /** Dials all unknown contacts at once, as a real node nearly does, and joins through one that answers. */
     void tryContacts(SimNode node, List<SimNode> choice) {
         NodeMachine machine = node.nodeMachine();
         List<SimNode> unknown = choice.stream()

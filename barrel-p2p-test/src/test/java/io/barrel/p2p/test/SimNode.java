@@ -228,7 +228,7 @@ final class SimNode {
         return reachedContacts.contains(contact) || (machine != null && machine.knows(contact));
     }
 
-    /** The peers to which it has no current link, although frames still arrive over a superseded one. Tests change the set. */
+    /** Peers without a current link, although frames still arrive over a superseded one. Tests change the set. */
     Set<NodeId> redialled() {
         return redialled;
     }

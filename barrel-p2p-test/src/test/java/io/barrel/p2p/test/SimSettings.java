@@ -19,7 +19,7 @@ import java.util.Map;
  * @param roster parameters of the roster
  * @param withRoster whether nodes take part in the roster; without it there are only broadcasts
  * @param maps names of the replicated maps
- * @param prefilledRosters whether all rosters contain all nodes from the start, as if they had started at the same moment
+ * @param prefilledRosters whether all rosters contain all nodes from the start, as if they had started together
  * @param idleMillis silence after which a watched link is lost
  */
 public record SimSettings(

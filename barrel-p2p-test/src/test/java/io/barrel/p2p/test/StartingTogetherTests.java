@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes that start together on a busy host. Each tries others in another order, as behind a DNS name, and joins the first that answers:
- * pairs that found each other must find the others.
+ * Nodes that start together on a busy host. Each tries others in another order, as behind a DNS name, and joins the
+ * first that answers: pairs that found each other must find the others.
  */
 class StartingTogetherTests {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class TombstoneCapacityTests {
 
-    /** For 600 kB of data. About 300 tombstones of these tests fit into their own part, and 1,350 more into that of the data. */
+    /** For 600 kB of data. About 300 tombstones fit into their own part, and 1,350 more into that of the data. */
     private static final long HEAP = 1_500_000;
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** What each of the two processes allocates on its heap for a message of {@link OneWay}, with the objects of the benchmark itself. */
+/** What each of the two processes allocates on its heap for a message of {@link OneWay}, with the benchmark's own. */
 final class Allocations implements Workload {
 
     /** A request of this length asks a {@link Tally} what its process has allocated. */

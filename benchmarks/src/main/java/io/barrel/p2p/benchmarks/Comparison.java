@@ -29,7 +29,7 @@ public record Comparison(Figure figure, List<Double> first, List<Double> second)
                 workload.figures(), time -> workload.run(first, time), time -> workload.run(second, time), settings);
     }
 
-    /** Measures both cases in turn, so that a disturbance of the machine affects both. Each round begins with the other one. */
+    /** Measures both cases in turn, so that noise affects both. Each round begins with the other one. */
     static List<Comparison> measure(List<Figure> figures, Case first, Case second, Settings settings)
             throws InterruptedException {
         List<Comparison> comparisons = figures.stream()
@@ -54,7 +54,7 @@ public record Comparison(Figure figure, List<Double> first, List<Double> second)
         return table(comparisons, "Raw QUIC", "Barrel P2P");
     }
 
-    /** A Markdown table with the median, the least and the greatest value of the rounds, and the second median divided by the first. */
+    /** A Markdown table with the median, minimum and maximum of the rounds, and the second median over the first. */
     static String table(List<Comparison> comparisons, String first, String second) {
         List<String> lines = new ArrayList<>();
         lines.add("| What | Unit | " + first + " | " + second + " | Ratio |");

@@ -33,7 +33,7 @@ public record Holdings(long descriptors, long direct, int threads) {
                 ManagementFactory.getThreadMXBean().getThreadCount());
     }
 
-    /** What is held as soon as nothing of it is more than before, or when the time is over: idle threads and links end late. */
+    /** What is held as soon as nothing of it is more than before, or at timeout: idle threads and links end late. */
     static Holdings after(Holdings before, Duration atMost) {
         long end = System.nanoTime() + atMost.toNanos();
         Holdings now = now();

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Measures streams in the long run: how fast one is after much traffic, how long small requests take beside it, and what is left of many that have ended
- * (benchmarks/README.md).
+ * Measures streams in the long run: how fast one is after much traffic, how long small requests take beside it, and
+ * what is left of many that have ended (benchmarks/README.md).
  */
 public final class LongRun {
 
@@ -24,7 +24,7 @@ public final class LongRun {
     private static final int CONNECTIONS = 10_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** After so many streams and connections, each pool of threads, of which the largest have 64, has all that it will ever have. */
+    /** After so many streams and connections, each thread pool, of which the largest have 64, has its final size. */
     private static final int FIRST = 200;
 
     private static final int SMALL = 64;
@@ -91,7 +91,7 @@ public final class LongRun {
         return Comparison.table(requests, "Alone", "Beside a full stream");
     }
 
-    /** Compares requests alone with requests while other threads need the processor: what the operating system adds on this machine. */
+    /** Compares requests alone with requests while other threads need the CPU: what the OS adds on this machine. */
     private static String besideBusyThreads(Side side, Settings settings) throws InterruptedException {
         List<Comparison> requests = Comparison.measure(
                 REQUESTS.figures(),
@@ -157,7 +157,7 @@ public final class LongRun {
         }
     }
 
-    /** Opens one stream after the other. Of three, one is cancelled while it opens, one is reset, and one ends as it should. */
+    /** Opens streams sequentially. Of three, one is cancelled while it opens, one is reset, and one ends normally. */
     private static void open(NodeSide node, int count) throws InterruptedException {
         for (int i = 0; i < count; i++) {
             CompletableFuture<PeerStream> opening = node.open();

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This library, where a connection is one to a member that is known and no neighbour. For that the other process has a cluster of its own, whose
- * nodes have few neighbours; the node of this process joins it, and closes links to other members as soon as it can.
+ * This library, where a connection is one to a known non-neighbour. For that the other process has its own cluster,
+ * whose nodes have few neighbours; this process's node joins it, and closes links to other members as soon as it can.
  */
 final class MemberSide implements Side {
 

@@ -37,7 +37,7 @@ public final class NodeSide implements Side {
         join(called);
     }
 
-    /** Tries again if nothing answers within the few seconds of an attempt, as while a busy machine still loads classes. */
+    /** Retries if nothing answers within the few seconds of an attempt, as while a busy machine still loads classes. */
     private void join(String called) throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
@@ -77,8 +77,8 @@ public final class NodeSide implements Side {
     }
 
     /**
-     * The time from the join to the first reply: handshake, authentication, becoming neighbours, and a request. Starting and stopping the
-     * node does not count.
+     * The time from the join to the first reply: handshake, authentication, becoming neighbours, and a request.
+     * Starting and stopping the node does not count.
      */
     @Override
     public long connect(ByteBuffer payload) throws InterruptedException {

@@ -13,14 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The nodes of the benchmarks. All have the default configuration, except for their own cookie, and run on loopback. */
+/** The nodes of the benchmarks. All have the default configuration, except their own cookie, and run on loopback. */
 public final class Nodes {
 
     /** Makes the calls. */
     static final NodeId CALLER = NodeId.of("caller@bench");
     /** Is called, in the other process. */
     public static final NodeId CALLED = NodeId.of("called@bench");
-    /** Is started and stopped to open new connections. It is in a cluster with {@link #DOOR} only, so that no other links are opened meanwhile. */
+    /** Restarts to open new connections. Its only peer is {@link #DOOR}, so no other links are opened meanwhile. */
     static final NodeId VISITOR = NodeId.of("visitor@bench");
     /** Is connected to, in the other process. */
     static final NodeId DOOR = NodeId.of("door@bench");

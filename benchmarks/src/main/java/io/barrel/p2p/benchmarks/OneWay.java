@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread that sends messages without a reply, with a limited number in transit. The run ends when the other process has counted all of
- * them.
+ * One thread that sends messages without a reply, with a limited number in transit. The run ends when the other process
+ * has counted all of them.
  */
 final class OneWay implements Workload {
 

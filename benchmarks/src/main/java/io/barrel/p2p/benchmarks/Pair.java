@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures two processes that talk over loopback, this one and one that it starts: through this library and through QUIC alone,
- * in turn (benchmarks/README.md).
+ * Measures two processes that talk over loopback, this one and one that it starts: through this library and through
+ * QUIC alone, in turn (benchmarks/README.md).
  */
 public final class Pair {
 

@@ -8,8 +8,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * The other process, with the nodes and the raw server that are called. Prints one line on standard output with their ports and contacts.
- * Ends when its standard input is closed, which also happens when the process that started it ends.
+ * The other process, with the nodes and the raw server that are called. Prints one line on standard output with their
+ * ports and contacts. Ends when its standard input is closed, which also happens when the process that started it ends.
  */
 public final class Peer {
 

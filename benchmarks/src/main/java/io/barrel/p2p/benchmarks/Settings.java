@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record Settings(int rounds, Duration time, Duration warmup, Path output) {
 
-    /** Reads the settings from the system properties {@code bench.rounds}, {@code bench.seconds}, {@code bench.warmup}, {@code bench.output}. */
+    /** Reads the properties {@code bench.rounds}, {@code bench.seconds}, {@code bench.warmup}, {@code bench.output}. */
     public static Settings ofSystem() {
         return new Settings(
                 Integer.getInteger("bench.rounds", 5),

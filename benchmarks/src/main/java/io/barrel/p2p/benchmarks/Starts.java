@@ -93,7 +93,7 @@ public final class Starts {
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     }
 
-    /** The same class path with a jar in place of each directory, because the JVM archives no classes of directories. */
+    /** The same class path with a jar in place of each directory, because the JVM archives no classes from those. */
     private static List<String> jars(List<String> classPath, Path directory) throws IOException {
         ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
         List<String> jars = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.barrel.p2p.benchmarks;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The receiving end of either side: counts messages, and answers each request with its own payload, or an empty request with the counts. */
+/** The receiver of either side: counts messages, echoes each request, and answers an empty one with the counts. */
 public final class Tally {
 
     private final AtomicLong messages = new AtomicLong();

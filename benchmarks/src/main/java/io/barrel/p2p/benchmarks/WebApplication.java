@@ -6,7 +6,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
-/** A Spring Boot application with Spring MVC and Actuator, and nothing of its own. It has a node if the starter is on the class path. */
+/** A bare Spring Boot application with Spring MVC and Actuator. It has a node if the starter is on the class path. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public final class WebApplication {
@@ -20,7 +20,7 @@ public final class WebApplication {
                 .properties("server.address=127.0.0.1", "server.port=0");
     }
 
-    /** Starts it, prints how long the JVM has run and how much processor time it has used, in milliseconds, and ends the process. */
+    /** Starts it, prints the JVM's uptime and CPU time, in milliseconds, and ends the process. */
     public static void main(String[] arguments) {
         builder().run(arguments);
         long uptime = ManagementFactory.getRuntimeMXBean().getUptime();

@@ -52,7 +52,7 @@ public final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    /** Starts a browser with its profile in the given directory. Skips the test if Chromium or its driver is not installed. */
+    /** Starts a browser with its profile in that directory. Skips the test if Chromium or its driver is missing. */
     public static Browser start(Path profile) {
         return start(profile, Map.of());
     }
@@ -93,8 +93,8 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Sets the preferred colour scheme, {@code light} or {@code dark}, and turns off animations, because colours cannot be checked while
-     * they fade.
+     * Sets the preferred colour scheme, {@code light} or {@code dark}, and turns off animations, because colours cannot
+     * be checked while they fade.
      */
     public void look(String scheme) {
         cdp(
@@ -188,8 +188,9 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * The errors that the browser has logged since the last call: of scripts, of loading, and of the content security policy. A missing
-     * {@code /favicon.ico} is left out: the browser asks for it by itself, at any time after a page without an icon, such as an error page.
+     * The errors that the browser has logged since the last call: of scripts, of loading, and of the content security
+     * policy. A missing {@code /favicon.ico} is left out: the browser asks for it by itself, at any time after a page
+     * without an icon, such as an error page.
      */
     public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()

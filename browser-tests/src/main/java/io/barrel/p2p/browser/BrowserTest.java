@@ -36,7 +36,7 @@ public abstract class BrowserTest {
         assertThat(browser().complaints()).isEmpty();
     }
 
-    /** Waits until the browser has logged one error, which must contain all the given texts. The log may be later than the page. */
+    /** Waits until the browser has logged one error, which must contain all given texts. The log may lag the page. */
     protected final void awaitComplaint(String... texts) {
         assertThat(awaitComplaints(1)).singleElement().asString().contains(texts);
     }

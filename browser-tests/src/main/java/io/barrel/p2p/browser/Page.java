@@ -90,7 +90,7 @@ public abstract class Page {
         browser.look("light");
     }
 
-    /** Asserts that the page names its icon. Otherwise the browser asks for {@code /favicon.ico}, which {@link Browser#complaints} leaves out. */
+    /** Asserts an icon link. Else the browser requests {@code /favicon.ico}, which {@link Browser#complaints} omits. */
     public final void assertNamesItsIcon() {
         assertThat(browser.has(By.cssSelector("link[rel=icon][href]")))
                 .as("the page names its icon")

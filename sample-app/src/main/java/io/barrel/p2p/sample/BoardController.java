@@ -46,8 +46,8 @@ final class BoardController {
     }
 
     /**
-     * Streams new events, and a {@code changed} when other data of the board has changed. A browser that reconnects also gets the events
-     * that it missed. If its last number is from before a restart of the node, it gets all events that are kept.
+     * Streams new events, and a {@code changed} when other data of the board has changed. A reconnecting browser also
+     * gets the events it missed. If its last number is from before a node restart, it gets all kept events.
      */
     @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     SseEmitter events(@RequestHeader(name = "Last-Event-ID", required = false) @Nullable Long lastEventId) {

@@ -13,8 +13,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the last events of this node, and counts other changes of the board's data. Any thread can read them or wait for new ones.
- * Recording an event never waits for a reader.
+ * Keeps the last events of this node, and counts other changes of the board's data. Any thread can read them or wait
+ * for new ones. Recording an event never waits for a reader.
  */
 @Component
 final class EventFeed {
@@ -79,8 +79,8 @@ final class EventFeed {
     }
 
     /**
-     * Returns the events after a number, oldest first, as far as they are kept, and the count of other changes. Waits while there is no
-     * such event and the count is still the given one. Returns no events when the time is over or the feed is closed.
+     * Returns the kept events after a number, oldest first, and the count of other changes. Waits while there is no
+     * such event and the count is still the given one. Returns no events on timeout or if the feed is closed.
      */
     News await(long sequence, long touched, Duration atMost) throws InterruptedException {
         long nanos = atMost.toNanos();

@@ -15,16 +15,17 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Sends the feed to browsers. Each stream has a thread that reads the feed at the browser's pace, so a slow browser delays neither the node
- * nor other browsers; there are at most {@value #MOST_STREAMS}. If a browser has disconnected, the next event or comment to it fails and
- * ends its stream. At shutdown the streams end after the node has left the cluster, and before the web server waits for open requests.
+ * Sends the feed to browsers. Each stream has a thread that reads the feed at the browser's pace, so a slow browser
+ * delays neither the node nor other browsers; there are at most {@value #MOST_STREAMS}. If a browser has disconnected,
+ * the next event or comment to it fails and ends its stream. At shutdown the streams end after the node has left the
+ * cluster, and before the web server waits for open requests.
  */
 @Component
 final class EventStreams implements SmartLifecycle {
 
     static final int MOST_STREAMS = 32;
 
-    /** After the node leaves at {@code DEFAULT_PHASE}, and before the web server's graceful shutdown at {@code DEFAULT_PHASE - 1024}. */
+    /** After the node leaves at {@code DEFAULT_PHASE}, before the web server drains at {@code DEFAULT_PHASE - 1024}. */
     private static final int PHASE = DEFAULT_PHASE - 512;
 
     private static final Duration COMMENT_PERIOD = Duration.ofSeconds(10);

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Switches features on all nodes: the entries of the map {@code properties} are properties of each (see {@code application.yaml}). */
+/** Switches features on all nodes: each reads properties from the map {@code properties} ({@code application.yaml}). */
 @RestController
 @RequestMapping("/api/features")
 final class FeatureController {

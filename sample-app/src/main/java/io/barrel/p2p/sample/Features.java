@@ -3,9 +3,7 @@ package io.barrel.p2p.sample;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.stereotype.Component;
 
-/**
- * The feature flags. They are properties that {@link FeatureController} changes on all nodes while they run. The setter is called on each node.
- */
+/** Feature flags: properties that {@link FeatureController} changes at run time. The setter is called on each node. */
 @Component
 @ConfigurationProperties("features")
 class Features {

@@ -13,10 +13,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
-/** File locks with which processes that share a directory claim numbers and ports, even if they start at the same time. */
+/** File locks with which processes that share a directory claim numbers and ports, even if they start together. */
 final class FileLocks {
 
-    /** The locks of this process, until it ends. They are kept here because the garbage collector would close their channels. */
+    /** The locks of this process, until it ends. Kept here because the garbage collector would close their channels. */
     private static final List<FileLock> HELD = new CopyOnWriteArrayList<>();
 
     private FileLocks() {}

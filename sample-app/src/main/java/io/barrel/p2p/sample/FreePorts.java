@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds free ports. Two processes that share a directory never get the same port, even before they listen on it, because each locks a file
- * named after its port.
+ * Finds free ports. Two processes that share a directory never get the same port, even before they listen on it,
+ * because each locks a file named after its port.
  */
 enum FreePorts {
     TCP {
@@ -65,8 +65,8 @@ enum FreePorts {
     }
 
     /**
-     * To check all addresses, localhost is also checked separately: on some systems one program can listen on localhost and another on all
-     * addresses.
+     * To check all addresses, localhost is also checked separately: on some systems one program can listen on localhost
+     * and another on all addresses.
      */
     private static List<InetSocketAddress> addresses(@Nullable String address, int port) throws IOException {
         if (address != null) {

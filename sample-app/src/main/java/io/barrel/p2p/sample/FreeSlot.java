@@ -11,9 +11,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Allows the same command to be started several times in one directory. Each process gets the lowest free number as {@code sample.slot}.
- * The name of the data directory contains it (see {@code application.yaml}), so that a restarted node is the same node. If a port is taken,
- * the next free one is used.
+ * Allows the same command to be started several times in one directory. Each process gets the lowest free number as
+ * {@code sample.slot}. The name of the data directory contains it (see {@code application.yaml}), so that a restarted
+ * node is the same node. If a port is taken, the next free one is used.
  */
 final class FreeSlot implements EnvironmentPostProcessor, Ordered {
 

@@ -5,7 +5,7 @@ import io.barrel.p2p.leader.LeaderElection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Makes this node a candidate. Of all nodes one leads, which the page shows; a method with {@code @LeaderOnly("board")} would run only there. */
+/** Makes this node a candidate. The page shows the leader; {@code @LeaderOnly("board")} methods run only there. */
 @Configuration(proxyBeanMethods = false)
 class Leading {
 

@@ -44,8 +44,8 @@ record Members(List<Member> members, int total, List<Suspicion> suspicions) {
     }
 
     /**
-     * A member. Accuser and reason are only set if it is suspect or dead. If its metadata has them, its page is at the HTTP port, and the process has the
-     * number by which it can be killed.
+     * A member. Accuser and reason are only set if it is suspect or dead. If its metadata has them, its page is at the
+     * HTTP port, and the process has the number by which it can be killed.
      */
     record Member(
             String node,

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * The last messages that were posted on any node while this one ran. Posting broadcasts a message. This node receives its own messages in
- * the same way as those of others.
+ * The last messages that were posted on any node while this one ran. Posting broadcasts a message. This node receives
+ * its own messages in the same way as those of others.
  */
 @Component
 class MessageBoard {
@@ -50,7 +50,7 @@ class MessageBoard {
      *
      * @param picture one that this node has; null for none
      * @return completes when it was sent to the neighbours, or fails as {@link P2pTemplate#publish} does
-     * @throws IllegalArgumentException if it is blank or longer than {@value #LONGEST} characters, or if this node does not have the picture
+     * @throws IllegalArgumentException if it is blank, over {@value #LONGEST} characters, or its picture is not here
      */
     CompletionStage<Void> post(String text, @Nullable UUID picture) {
         if (picture != null && !pictures.has(picture)) {
@@ -86,7 +86,7 @@ class MessageBoard {
         }
     }
 
-    /** The payload of a broadcast. It is checked here, because posts of other nodes are created with this constructor, too. */
+    /** The payload of a broadcast. It is checked here, because posts of other nodes use this constructor, too. */
     record Post(String text, Instant at, @Nullable UUID picture) {
 
         Post {

@@ -49,6 +49,6 @@ final class MessageController {
         return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, String.valueOf(refused.getMessage()));
     }
 
-    /** A message to post, with a picture that was {@linkplain PictureController#upload uploaded} to this node, or without one. */
+    /** A message to post, with a picture {@linkplain PictureController#upload uploaded} to this node, or none. */
     record Draft(@Nullable String text, @Nullable UUID picture) {}
 }

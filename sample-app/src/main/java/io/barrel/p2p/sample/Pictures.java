@@ -25,8 +25,8 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
 /**
- * The last {@value #MOST} pictures of the message board. One node gets a picture from the browser, and the others fetch it from there over a stream. So each
- * has it, and can show it after the first one has ended.
+ * The last {@value #MOST} pictures of the message board. One node gets a picture from the browser, and the others fetch
+ * it from there over a stream. So each has it, and can show it after the first one has ended.
  */
 @Component
 class Pictures {

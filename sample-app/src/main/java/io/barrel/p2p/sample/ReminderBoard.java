@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.springframework.stereotype.Component;
 
-/** Reminders that any node may set. Each comes on one node, which posts it on the message board. It comes even if all nodes were killed in the meantime. */
+/** Reminders that any node may set. Each fires on one node, even after all were killed, and is posted on the board. */
 @Component
 class ReminderBoard {
 

@@ -41,7 +41,7 @@ class Reports {
                 .join();
     }
 
-    /** A node that dies at the wrong moment has told the others, but not that it is done. The same report comes again then, and replaces the first. */
+    /** A node may die after its broadcast but before the run ends. The repeated report then replaces the first. */
     @P2pListener(topic = TOPIC)
     void on(Count count, NodeId origin) {
         reports.put(count.due(), new Report(count.due(), origin.value(), count.alive()));

@@ -6,8 +6,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * One node with a web page. If it is started again in another terminal, that is a second node, which finds the first. With {@code
- * --nodes=3} it starts three nodes, each in a process of its own, which can be killed while the others go on.
+ * One node with a web page. Started again in another terminal, that is a second node, which finds the first. With
+ * {@code --nodes=3} it starts three nodes, each in its own process, which can be killed while the others go on.
  */
 @SpringBootApplication(proxyBeanMethods = false)
 public class SampleApplication {

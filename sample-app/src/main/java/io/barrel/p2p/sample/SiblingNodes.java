@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.boot.ApplicationArguments;
 
 /**
- * Starts several nodes in separate processes, with this process's Java, class path and arguments. They end with the process that started
- * them: it stops them when it shuts down, and they stop by themselves if it was killed.
+ * Starts several nodes in separate processes, with this process's Java, class path and arguments. They end with the
+ * process that started them: it stops them when it shuts down, and they stop by themselves if it was killed.
  */
 final class SiblingNodes {
 
@@ -23,7 +23,7 @@ final class SiblingNodes {
 
     private SiblingNodes() {}
 
-    /** Runs the nodes of {@code --nodes} until all have ended. Returns false at once if this process is to be the only one. */
+    /** Runs the nodes of {@code --nodes} until all have ended. Returns false at once if this process runs alone. */
     static boolean run(ApplicationArguments arguments) {
         int nodes = nodes(arguments);
         if (nodes == 1) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** What was acknowledged to the clients, kept outside the cluster. The empty value stands for a removal. Any thread. */
 final class Acknowledgements {
 
-    /** For each name the value acknowledged last, and those sent since without an acknowledgement, which may or may not hold. */
+    /** For each name the value acknowledged last, and those sent since unacknowledged, which may or may not hold. */
     private final Map<String, Set<String>> allowed = new HashMap<>();
 
     private int writes;

@@ -17,12 +17,12 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Clients behind a load balancer that sends requests to a replica until it refuses them. Each client has names of its own and one request at a
- * time, so the order of the changes of a name is known.
+ * Clients behind a load balancer that sends requests to a replica until it refuses them. Each client has names of its
+ * own and one request at a time, so the order of the changes of a name is known.
  */
 final class Clients implements AutoCloseable {
 
-    /** Requests of these clients work for a second before they write, so that a replica has one open when it is stopped. */
+    /** Requests of these clients work for a second before they write, so that a replica has one open when it stops. */
     private static final int SLOW = 3;
 
     private static final int ALL = SLOW + 2;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deployments of replicas with empty disks, 100,000 keys and 20,000 reminders, for docs/evidence/store.md. Not part of the build. */
+/** Deployments with empty disks, 100,000 keys and 20,000 reminders, for docs/evidence/store.md. Not in the build. */
 class Replacements {
 
     @TempDir

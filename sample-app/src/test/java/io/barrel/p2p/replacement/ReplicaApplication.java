@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A web application with maps and reminders, and default settings. An entry whose name begins with {@code r} is a reminder, any other a key of
- * one of two maps, because one map takes only 100,000 keys by default.
+ * A web application with maps and reminders, and default settings. An entry whose name begins with {@code r} is a
+ * reminder, any other a key of one of two maps, because one map takes only 100,000 keys by default.
  */
 @EnableAutoConfiguration
 @RestController
@@ -98,7 +98,7 @@ class ReplicaApplication implements ApplicationRunner {
         return entriesInRunner;
     }
 
-    /** Applies lines of {@code name=value}, where an empty value removes or cancels, and answers when all are acknowledged. */
+    /** Applies lines of {@code name=value}, where an empty value removes or cancels, and answers once acknowledged. */
     @PostMapping("/changes")
     void change(@RequestBody String lines, @RequestParam("afterMillis") long afterMillis) {
         new CompletableFuture<Boolean>()

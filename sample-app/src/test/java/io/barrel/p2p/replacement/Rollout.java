@@ -16,7 +16,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Replaces replicas as an orchestrator does, and compares the new ones with what was acknowledged. No replica may log a warning. */
+/**
+ * Replaces replicas as an orchestrator does, and compares the new ones with what was acknowledged. No replica may log a
+ * warning.
+ */
 final class Rollout implements AutoCloseable {
 
     private static final int BATCH = 1_000;

@@ -1,4 +1,4 @@
-/** Replicas with empty disks that replace each other under load. Outside the sample's package, so that the sample does not scan it. */
+/** Replicas with empty disks that replace each other under load. Outside the sample's package, to avoid its scan. */
 @NullMarked
 package io.barrel.p2p.replacement;
 

@@ -56,7 +56,7 @@ class BoardPageIT extends BrowserTest {
         Nodes.awaitMesh(all);
     }
 
-    /** On a slow machine, too, nodes keep their links, the page shows who is suspect, and who is not dead has time to object. */
+    /** On a slow machine, too, nodes keep their links, the page shows who is suspect, and a live node can refute it. */
     private static NodeProcess startAt(int port, Nodes nodes) {
         return nodes.start(
                 "--server.port=" + port,

@@ -108,7 +108,8 @@ class ClusterIT {
                 UnfinishedRequest.post(leaver.port(), "/actuator/p2p/membership/join", "{\"contact\":\"nowhere\"}")) {
             leaver.terminate();
 
-            // The web server waits for the request; had it stopped before the node left, nobody would have been notified.
+            // The web server waits for the request; had it stopped before the node left, nobody would have been
+            // notified.
             markA.awaitPeerDown(name, "graceful");
             markB.awaitPeerDown(name, "graceful");
             assertThat(leaver.handle().isAlive()).isTrue();

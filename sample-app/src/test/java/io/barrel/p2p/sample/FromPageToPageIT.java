@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** A feature flag, reminders and pictures that come from the page of one node, as the page of another one shows them. */
+/** A feature flag, reminders and pictures from the page of one node, as the page of another one shows them. */
 @Tag("pre-release")
 class FromPageToPageIT extends BrowserTest {
 

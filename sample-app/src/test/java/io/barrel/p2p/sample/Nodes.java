@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 final class Nodes implements AutoCloseable {
 
     /**
-     * An argument for nodes of which none is lost while others run. A busy machine may silence one for longer than the default, and it would
-     * miss what is posted meanwhile.
+     * An argument for nodes of which none is lost while others run. A busy machine may silence one for longer than the
+     * default, and it would miss what is posted meanwhile.
      */
     static final String PATIENT = "--barrel.p2p.link.idle-timeout=20s";
 
-    /** An argument for nodes that soon miss one that was killed, but not each other when the machine lets them stand still for a moment. */
+    /** An argument for nodes that soon miss one that was killed, but not each other in a short pause. */
     static final String STEADY = "--barrel.p2p.link.idle-timeout=5s";
 
     private final List<String> program;

@@ -28,8 +28,8 @@ class SimultaneousStartIT {
     private static final Duration FORMED = Duration.ofMinutes(2);
 
     /**
-     * Ten JVMs that start at once leave each other little of the machine: a handshake may outlast its ten seconds, and is tried again.
-     * The contact may be the last to start.
+     * Ten JVMs that start at once leave each other little of the machine: a handshake may outlast its ten seconds, and
+     * is tried again. The contact may be the last to start.
      */
     private static final Pattern STARVED = Pattern.compile("handshake-timeout expired|\\(handshake_timeout\\)"
             + "|more times within a minute|has found no node to join");

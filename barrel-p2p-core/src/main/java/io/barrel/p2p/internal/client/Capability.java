@@ -6,18 +6,18 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The life cycle of something that a node offers to the application, such as elections, jobs or maps. A capability is created
- * once and keeps what the application has registered while the node stops and starts again.
+ * The life cycle of something that a node offers to the application, such as elections, jobs or maps. A capability is
+ * created once and keeps what the application has registered while the node stops and starts again.
  *
- * <p>The methods are declared in the order of their calls, and do nothing by default. Unless noted, they are called by the
- * thread that starts or stops the node.
+ * <p>The methods are declared in the order of their calls, and do nothing by default. Unless noted, they are called by
+ * the thread that starts or stops the node.
  */
 public interface Capability {
 
     /** Registers the handlers of its reserved addresses. Called once, when the node is created. */
     default void registerHandlers(HandlerRegistry handlers) {}
 
-    /** Registers its meters. Any thread. A capability is no {@code MeterBinder}: Spring Boot would bind its bean a second time. */
+    /** Registers meters. Any thread. A capability is no {@code MeterBinder}: Spring Boot would bind its bean twice. */
     default void bindTo(MeterRegistry registry) {}
 
     /** Registers its checks for problems. Called once, when the node is created. */
@@ -26,7 +26,7 @@ public interface Capability {
     /** The node has started. Its replicas know nothing of what the application has registered. */
     default void onStarted() {}
 
-    /** A replica has a notice, which may be for another capability. On the loop, possibly before {@link #onStarted}; must not block. */
+    /** A notice, possibly for another capability. On the loop, even before {@link #onStarted}; must not block. */
     default void onNotice(StateNotice notice) {}
 
     /**

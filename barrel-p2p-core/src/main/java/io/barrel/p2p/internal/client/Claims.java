@@ -241,7 +241,7 @@ public final class Claims implements Capability {
         live = null;
     }
 
-    /** As {@link #execute(CallbackKind, Runnable)}, for the {@linkplain CallbackKind#PLANNING planning} of jobs and reminders. */
+    /** As {@link #execute(CallbackKind, Runnable)}, to {@linkplain CallbackKind#PLANNING plan} jobs and reminders. */
     public void execute(Runnable task) {
         execute(CallbackKind.PLANNING, task);
     }

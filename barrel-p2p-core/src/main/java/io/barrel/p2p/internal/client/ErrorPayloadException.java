@@ -16,8 +16,8 @@ public final class ErrorPayloadException extends Exception {
     /**
      * A failure with these details.
      *
-     * @param payload for {@link RemoteErrorException#payload}, at most {@link #MAX_PAYLOAD} bytes; must not be changed any
-     *     more
+     * @param payload for {@link RemoteErrorException#payload}, at most {@link #MAX_PAYLOAD} bytes; must not be changed
+     *     any more
      */
     public ErrorPayloadException(Throwable cause, ByteBuffer payload) {
         super(null, cause, false, false);

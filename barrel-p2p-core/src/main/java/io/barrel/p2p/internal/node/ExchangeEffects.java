@@ -10,7 +10,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.function.Consumer;
 
-/** The effects of the exchange: what it sends to this node loops back, and a call that ends frees its place in {@link RelayedCastLimiter}. */
+/** Exchange effects: local sends loop back, and an ended call frees its place in {@link RelayedCastLimiter}. */
 final class ExchangeEffects implements Effects<MessageFrame, ExchangeTimer, ExchangeOutput> {
 
     private final NodeId self;

@@ -74,7 +74,7 @@ final class MembershipLifecycle {
         overlay.handle(input);
     }
 
-    /** The order of leaving. Updates must be broadcast while the node is in the overlay: former neighbours do not relay them. */
+    /** The order of leaving. Updates must be broadcast while in the overlay: former neighbours do not relay them. */
     private List<Runnable> leaveSteps() {
         return List.of(
                 this::stopStates,

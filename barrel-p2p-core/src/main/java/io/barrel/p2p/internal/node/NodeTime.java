@@ -44,9 +44,8 @@ final class NodeTime {
     }
 
     /**
-     * Makes the timestamps of maps and reminders. It continues from the entries on disk. The other clock continues
-     * from a
-     * reserve that is seconds ahead after a restart, so its writes would win over later removals on other nodes.
+     * Makes the timestamps of maps and reminders. It continues from the entries on disk. The other clock continues from
+     * a reserve that is seconds ahead after a restart, so its writes would win over later removals on other nodes.
      */
     HybridClock dataClock() {
         return dataClock;

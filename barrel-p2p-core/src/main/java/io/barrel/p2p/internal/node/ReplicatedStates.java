@@ -370,8 +370,7 @@ final class ReplicatedStates {
 
     /**
      * Whether this is a durable state of a lone node. A broadcast would only keep its values a second time, in the
-     * cache
-     * of the gossip: a node that joins later gets them by anti-entropy.
+     * cache of the gossip: a node that joins later gets them by anti-entropy.
      */
     private boolean isOnlyCopy(String name) {
         return !hasNeighbours.getAsBoolean()

@@ -24,7 +24,7 @@ final class StepQueue {
         later.add(step);
     }
 
-    /** Runs the first step now, and each other after the steps that its predecessor has added. A failure ends the sequence. */
+    /** Runs the first step now, and each other after the steps its predecessor added. A failure ends the sequence. */
     void runInOrder(List<Runnable> sequence) {
         sequence.get(0).run();
         if (sequence.size() > 1) {

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cached thread pool with a bound on the tasks that run at once, and a bounded queue for the others. Unlike a fixed pool, it starts a thread only
- * if none is idle, and uses the one that was busy last, whose stack is still in the processor's cache. Any thread.
+ * A cached thread pool with a bound on concurrent tasks, and a bounded queue for the others. Unlike a fixed pool, it
+ * starts a thread only if none is idle, and uses the last busy one, whose stack is still in the CPU cache. Any thread.
  */
 final class BoundedCachedThreadPool extends AbstractExecutorService {
 

@@ -71,7 +71,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Everything that a node offers to the application, as one {@link Capability}: creates the clients and passes each call on to them. */
+/** A node's whole API, as one {@link Capability}: creates the clients and passes each call on to them. */
 public final class Capabilities implements Capability {
 
     public final Membership membership;

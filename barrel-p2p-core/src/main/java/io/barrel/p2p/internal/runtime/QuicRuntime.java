@@ -23,14 +23,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The default runtime of a node: QUIC over UDP, daemon threads, the clock of the system. Public so that a test kit can wrap
- * it. Thread-safe.
+ * The default runtime of a node: QUIC over UDP, daemon threads, the clock of the system. Public so that a test kit can
+ * wrap it. Thread-safe.
  */
 public final class QuicRuntime implements NodeRuntime {
 
     private final TransportProvider transports;
 
-    /** With Netty's maintained QUIC codec if {@code barrel-p2p-netty-quic} is on the class path, otherwise with that of its incubator. */
+    /** With Netty's maintained QUIC codec if {@code barrel-p2p-netty-quic} is on the class path, else the incubator. */
     public QuicRuntime() {
         this(ServiceLoader.load(TransportProvider.class, TransportProvider.class.getClassLoader())
                 .findFirst()

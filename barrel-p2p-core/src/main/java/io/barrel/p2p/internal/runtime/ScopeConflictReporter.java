@@ -12,7 +12,7 @@ import io.barrel.p2p.scope.NameConflict.Kind;
 import java.util.List;
 import java.util.Map;
 
-/** Reports the groups of claims that this node shares with another application, or may share, by kind and name. On the loop. */
+/** Reports the claim groups this node does or may share with another application, by kind and name. On the loop. */
 final class ScopeConflictReporter implements Capability {
 
     /** The group name prefix of each kind. A lock is an election, so it comes first. */

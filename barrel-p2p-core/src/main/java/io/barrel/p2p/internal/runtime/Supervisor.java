@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *   <li>after anything else, within the {@link RestartLimit}.
  * </ul>
  *
- * <p>Created when the node starts, with its thread and the classes it needs, because there may be no memory for them later, or no jar. Any thread.
+ * <p>Created at startup with its thread and classes: there may be no memory for them later, or no jar. Any thread.
  */
 final class Supervisor implements Consumer<Throwable> {
 

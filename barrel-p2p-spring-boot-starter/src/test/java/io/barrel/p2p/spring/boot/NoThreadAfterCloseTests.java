@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** A thread that outlives the context pins the class loader of a WAR; {@code src/it/pre-release/war} has a real container. */
+/** A thread that outlives the context pins a WAR's class loader; {@code src/it/pre-release/war} has a real server. */
 class NoThreadAfterCloseTests {
 
     @Test

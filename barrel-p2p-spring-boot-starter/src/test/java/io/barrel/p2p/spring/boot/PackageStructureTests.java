@@ -29,7 +29,7 @@ class PackageStructureTests {
     private static final Pattern ROW =
             Pattern.compile("\\| `io\\.barrel\\.p2p\\.spring\\.boot\\.(\\w+)` \\| (?:stable|preview) \\|(.*)\\|");
 
-    /** Configurations, properties, the endpoint and the actuator's contributors, which are public by Spring Boot's conventions. */
+    /** Configurations, properties, the endpoint and the actuator's contributors, public by Spring Boot's convention. */
     private static final Pattern CONVENTION =
             Pattern.compile("(?m)^@(\\w*Configuration|ConfigurationProperties|Endpoint)\\b"
                     + "|^public .*(extends AbstractHealthIndicator|implements InfoContributor)");

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** Keeps traces as a tracer does: from parent to child, over the wire, and in the log lines of whatever runs in a scope. */
+/** Keeps traces as a tracer does: from parent to child, over the wire, and in the logs of whatever runs in a scope. */
 public final class Traces implements ObservationHandler<Observation.Context> {
 
     /** Where log lines have the trace. */

@@ -37,7 +37,7 @@ final class Broadcasts {
      *
      * @param reliability part of the nodes alive that got one, on average
      * @param worst the same of the one that fewest got
-     * @param redundancy relative message redundancy: broadcasts sent in full for each node but the first that got it, less one
+     * @param redundancy relative message redundancy: full copies sent per node but the first that got it, less one
      * @param lastHop hops to the last node that got one, on average (LDH)
      * @param meanHops hops to a node that got it
      * @param announcements announcements sent, for each broadcast and node
@@ -78,7 +78,7 @@ final class Broadcasts {
         }
     }
 
-    /** Broadcasts one after the other, the publisher of each chosen by its number in the series, and waits for the last. */
+    /** Broadcasts sequentially, the publisher of each chosen by its number in the series, and waits for the last. */
     Outcome send(int count, Duration apart, IntUnaryOperator publisher) {
         protocols.measure(false);
         List<Integer> numbers = new ArrayList<>();

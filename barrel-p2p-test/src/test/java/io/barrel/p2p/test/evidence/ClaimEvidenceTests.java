@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How soon another node leads, and what moves shards (docs/protocol.md, Claims). {@code -Devidence.claim.hours=1} makes it smaller. */
+/** Failover time, and what moves shards (docs/protocol.md, Claims). {@code -Devidence.claim.hours=1} shrinks it. */
 @Tag("evidence")
 class ClaimEvidenceTests {
 

@@ -7,7 +7,7 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.nio.file.Path;
 
-/** What runs cost: inputs handled and processor time until an overlay was stable; in all, time and the most heap in use. */
+/** What runs cost: inputs handled and CPU time until an overlay was stable; in all, time and the most heap in use. */
 final class Cost {
 
     private final long begin = System.nanoTime();
@@ -18,7 +18,7 @@ final class Cost {
         table.add(run, inputs, cpuSeconds, "", "");
     }
 
-    /** A last line about all runs together: the wall's time, and the sum of the greatest sizes of the parts of the heap. */
+    /** A last line about all runs together: wall time, and the sum of the greatest sizes of the parts of the heap. */
     void total() {
         table.add("all", "", "", (System.nanoTime() - begin) / 1e9, peakHeap() >> 20);
     }

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The experiments of section 5 of the HyParView paper, which has 10,000 nodes. Each share of failures has a run of its own from the
- * first join on, because nodes cannot be copied. {@code -Devidence.nodes=10000 -Devidence.failures=50,90} changes the size.
+ * The experiments of section 5 of the HyParView paper, which has 10,000 nodes. Each share of failures has a run of its
+ * own from the first join on, because nodes cannot be copied. {@code -Devidence.nodes=10000 -Devidence.failures=50,90}
+ * changes the size.
  */
 @Tag("evidence")
 class HyParViewEvidenceTests {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Halves that were apart for ten minutes, twice what a full passive view remembers: how long until they are one again. */
+/** Halves that were apart for ten minutes, twice what a full passive view remembers: how long until they merge. */
 @Tag("evidence")
 class IslandEvidenceTests {
 

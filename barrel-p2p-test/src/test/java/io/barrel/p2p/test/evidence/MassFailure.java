@@ -44,8 +44,8 @@ final class MassFailure {
     }
 
     /**
-     * Nodes that joined one after the other through the first, each when the one before it was in, and then the cycles of
-     * the paper. Joins that overlap make another overlay (rotation.csv).
+     * Nodes that joined one after the other through the first, each when the one before it was in, and then the cycles
+     * of the paper. Joins that overlap make another overlay (rotation.csv).
      */
     static SimCluster stable(int nodes, long seed) {
         return stable(SimCluster.of(nodes).seed(seed));

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two halves of a cluster are apart for three minutes, and both write: entries of a replicated map, and the roster through nodes
- * that die and start. Then the network heals. {@code -Devidence.partition.nodes=12} makes it smaller.
+ * Two halves of a cluster are apart for three minutes, and both write: entries of a replicated map, and the roster
+ * through nodes that die and start. Then the network heals. {@code -Devidence.partition.nodes=12} makes it smaller.
  */
 @Tag("evidence")
 class PartitionEvidenceTests {

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The experiments of the Plumtree paper (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007, section 4), which has 10,000 nodes: what broadcasts
- * cost once the tree has settled, beside flooding over the same overlay, and what they reach while part of the nodes dies at once.
- * {@code -Devidence.nodes=10000 -Devidence.gossip.failures=10,80} changes the size.
+ * The experiments of the Plumtree paper (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007, section 4),
+ * which has 10,000 nodes: what broadcasts cost once the tree has settled, beside flooding over the same overlay, and
+ * what they reach while part of the nodes dies at once. {@code -Devidence.nodes=10000 -Devidence.gossip.failures=10,80}
+ * changes the size.
  */
 @Tag("evidence")
 class PlumtreeEvidenceTests {

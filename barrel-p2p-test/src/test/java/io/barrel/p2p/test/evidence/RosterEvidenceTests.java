@@ -50,7 +50,7 @@ class RosterEvidenceTests {
     /** Offered by every node. */
     private static final String SERVICE = "everywhere";
 
-    /** Silence of 1.5 s, a redial of at least 0.5 s: no failure is noticed before, and none later than half a second after. */
+    /** Silence of 1.5 s, a redial of at least 0.5 s: no failure is noticed before, and none later than 0.5 s after. */
     private static final SimTimes TIMES = new SimTimes(1, 20, 2_000, 2_500, 1_000, 3_000, 30_000);
 
     /** Idle timeout, shortest redial and shortest suspicion. */
@@ -258,8 +258,8 @@ class RosterEvidenceTests {
     }
 
     /**
-     * Joined as well, through each other, but the rosters hold everybody from the start: ten thousand that learn of each other
-     * take hours.
+     * Joined as well, through each other, but the rosters hold everybody from the start: ten thousand that learn of
+     * each other take hours.
      */
     private static SimCluster acquainted(int nodes) {
         SimCluster cluster = SimCluster.of(nodes)

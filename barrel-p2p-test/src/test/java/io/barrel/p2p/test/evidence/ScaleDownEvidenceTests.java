@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When the others know who left, if many nodes are stopped within a second. {@code -Devidence.leaving.seeds=1} makes it smaller. */
+/** When the others know who left, if many nodes stop within a second. {@code -Devidence.leaving.seeds=1} shrinks it. */
 @Tag("evidence")
 class ScaleDownEvidenceTests {
 

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures, with default settings, how long after a failure of node 3 nodes 1 and 2 report that it is down. Not part of the build, because
- * other work on the machine is part of the figures: docs/evidence/real-faults.md explains how to run it.
+ * Measures, with default settings, how long after a failure of node 3 nodes 1 and 2 report that it is down. Not part of
+ * the build, because other work on the machine is part of the figures: docs/evidence/real-faults.md explains how to run
+ * it.
  */
 class DetectionTimes {
 

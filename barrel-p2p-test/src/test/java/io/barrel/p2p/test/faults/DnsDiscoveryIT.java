@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes that find each other through one DNS name alone, as the pods behind a headless service do: the name has the addresses of
- * those that run, and a node that comes back has another address.
+ * Nodes that find each other through one DNS name alone, as the pods behind a headless service do: the name has the
+ * addresses of those that run, and a node that comes back has another address.
  */
 @Tag("pre-release")
 class DnsDiscoveryIT {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes with default settings: neither pauses nor ICMP that is not from their hosts get a running member marked dead. */
+/** Three processes with default settings: neither pauses nor forged ICMP get a running member marked dead. */
 @Tag("pre-release")
 class FalseRefusalsIT {
 

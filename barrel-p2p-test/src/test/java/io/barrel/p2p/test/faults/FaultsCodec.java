@@ -6,7 +6,7 @@ import io.barrel.p2p.internal.io.quic.QuicTransportProvider;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import java.util.Locale;
 
-/** The QUIC codec of the nodes in the fault tests: {@code -Dfaults.codec=incubator}, {@code netty}, or by default {@code mixed}. */
+/** The QUIC codec of the fault tests: {@code -Dfaults.codec=incubator}, {@code netty}, or by default {@code mixed}. */
 enum FaultsCodec {
     INCUBATOR,
     NETTY,

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures how long nothing arrives when a link moves to another port while streams fill it in both directions. Not part of the build,
- * because other work on the machine is part of the figures: docs/evidence/hosts.md explains how to run it.
+ * Measures how long nothing arrives when a link moves to another port while streams fill it in both directions. Not
+ * part of the build, because other work on the machine is part of the figures: docs/evidence/hosts.md explains how to
+ * run it.
  */
 class MigrationTimes {
 
@@ -39,7 +40,7 @@ class MigrationTimes {
 
     private static final int BLOCK = 64 << 10;
 
-    /** The bytes of a stream repeat after that many. No block is a multiple of it, so one that is missing or comes twice shows. */
+    /** The bytes of a stream repeat after that many. No block is a multiple of it, so a gap or a duplicate shows. */
     private static final int PERIOD = 251;
 
     private static final byte[] CONTENT = new byte[BLOCK + PERIOD];

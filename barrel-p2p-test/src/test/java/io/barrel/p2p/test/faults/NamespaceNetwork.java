@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Hosts in network namespaces, each joined by a cable (veth) to one router, which is a namespace too. The router forwards
- * between all of them, but for what is cut: it drops such packets silently, as a broken network does.
+ * Hosts in network namespaces, each joined by a cable (veth) to one router, which is a namespace too. The router
+ * forwards between all of them, but for what is cut: it drops such packets silently, as a broken network does.
  *
  * <p>Hosts are numbered from 1. Used by one thread, and by a shutdown hook that removes everything.
  */
@@ -125,7 +125,7 @@ final class NamespaceNetwork implements AutoCloseable {
         drop(flows);
     }
 
-    /** The router answers what {@code from} sends to {@code to} with ICMP "port unreachable", as a firewall's REJECT does. */
+    /** The router answers what {@code from} sends to {@code to} with ICMP "port unreachable", like a REJECT rule. */
     void rejectOneWay(int from, int to) {
         String rule = " priority 200 " + flow(from, to) + " ipproto udp table " + REJECT_TABLE;
         String address = host(to).address() + "/32 dev lo";
@@ -140,14 +140,20 @@ final class NamespaceNetwork implements AutoCloseable {
                 List.of("rule delete" + rule));
     }
 
-    /** As {@link #rejectOneWay}, but for the packets from a node's own port: its links work, and its probes get forged refusals. */
+    /**
+     * As {@link #rejectOneWay}, but for the packets from a node's own port: its links work, and its probes get forged
+     * refusals.
+     */
     void forgeRefusals(int from, int to) {
         String rule = " priority 100 " + flow(from, to) + " ipproto udp sport " + NodeProcess.PORT + " table main";
         change(router, List.of("rule add" + rule), List.of("rule delete" + rule));
         rejectOneWay(from, to);
     }
 
-    /** The router runs these lines of {@code nft}; false if that program or the kernel's support is missing. Not undone by {@link #restore}. */
+    /**
+     * The router runs these lines of {@code nft}; false if that program or the kernel's support is missing. Not undone
+     * by {@link #restore}.
+     */
     boolean nft(String lines) {
         return Command.of("ip", "netns", "exec", router, "nft", "-f", "-")
                         .run(lines + "\n")

@@ -13,8 +13,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The network namespaces of this process, distinguished from those of others by their names: {@code barrel-<pid>-<start>-<network>-...}.
- * Those whose process is gone are left over from a run that was killed, and are removed.
+ * The network namespaces of this process, distinguished from those of others by their names:
+ * {@code barrel-<pid>-<start>-<network>-...}. Those whose process is gone are left over from a run that was killed, and
+ * are removed.
  */
 final class Namespaces {
 

@@ -3,8 +3,8 @@ package io.barrel.p2p.test.faults;
 import java.util.List;
 
 /**
- * Hosts and the networks between them, each a namespace, laid by hand, so that they can be as odd as real ones are. Used by one
- * thread, and by a shutdown hook that removes everything.
+ * Hosts and the networks between them, each a namespace, laid by hand, so that they can be as odd as real ones are.
+ * Used by one thread, and by a shutdown hook that removes everything.
  */
 final class NetworkTopology implements AutoCloseable {
 

@@ -11,7 +11,10 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The command that runs {@link NodeMain}. Its classes come from an archive for class data sharing, which halves the processor time of a start. */
+/**
+ * The command that runs {@link NodeMain}. Its classes come from an archive for class data sharing, which halves the
+ * processor time of a start.
+ */
 final class NodeJvm {
 
     private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");

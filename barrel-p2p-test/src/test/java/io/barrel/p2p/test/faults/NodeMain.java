@@ -62,7 +62,7 @@ final class NodeMain {
 
     private NodeMain() {}
 
-    /** Arguments: name, address or {@value #ADDRESS_OF_THE_HOST}, port, data directory, pace, contacts separated by commas. */
+    /** Arguments: name, address or {@value #ADDRESS_OF_THE_HOST}, port, data directory, pace, contacts with commas. */
     public static void main(String[] arguments) throws IOException {
         TimingProfile pace = TimingProfile.valueOf(arguments[4]);
         BarrelP2pConfig config = BarrelP2pConfig.builder()

@@ -89,7 +89,7 @@ final class NodeProcess extends ChildProcess {
         return ViewSnapshot.parse(request("views", "views "));
     }
 
-    /** The members as it knows them: each name and its status; none while it joins. Not to be asked of a frozen node. */
+    /** The members as it knows them: each name and its status; none while it joins. Not for a frozen node. */
     Map<NodeId, String> members() {
         return byName("members");
     }

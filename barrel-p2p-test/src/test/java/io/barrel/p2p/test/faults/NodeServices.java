@@ -3,7 +3,7 @@ package io.barrel.p2p.test.faults;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 
-/** Services and messages of a node in a JVM of its own, as {@link NodeServiceCommands} reports them. Not of a frozen node. */
+/** Services and messages of a node in its own JVM, as {@link NodeServiceCommands} reports them. Not while frozen. */
 record NodeServices(NodeProcess node) {
 
     /**

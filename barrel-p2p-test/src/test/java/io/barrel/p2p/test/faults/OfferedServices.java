@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the nodes of a cluster offer, and whether each of them sees just that. A service is offered by one node here. Used by one thread. */
+/** What the nodes offer, and whether each of them sees just that. A service is offered by one node here. One thread. */
 final class OfferedServices {
 
     private final ProcessCluster cluster;

@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three nodes come together in every {@link HostSetup}, each a process on a host of its own. How long that took, and how many lines each
- * logged, is kept in {@code target/faults/hosts.md}. {@link OrdinaryHostsIT} runs some of it in every build.
+ * Three nodes come together in every {@link HostSetup}, each a process on a host of its own. How long that took, and
+ * how many lines each logged, is kept in {@code target/faults/hosts.md}. {@link OrdinaryHostsIT} runs some of it in
+ * every build.
  */
 class OrdinaryHosts {
 

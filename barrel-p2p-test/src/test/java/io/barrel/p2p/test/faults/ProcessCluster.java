@@ -29,7 +29,7 @@ final class ProcessCluster implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** A fault of the machine and not of the nodes: JVMs that start all at once leave each other little of two cores. */
+    /** A fault of the machine and not of the nodes: JVMs that start together leave each other little of two cores. */
     static final Explained STARVED_HANDSHAKE = new Explained(
             "HandshakeLog .*reason=\"handshake_timeout\"",
             "so many JVMs start at once that a handshake may outlast its ten seconds; it is tried again");
@@ -60,8 +60,8 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * As above, in a network that may have more hosts, and with contacts as a configuration takes them; with none, they are the
-     * first two nodes.
+     * As above, in a network that may have more hosts, and with contacts as a configuration takes them; with none, they
+     * are the first two nodes.
      */
     ProcessCluster(int nodes, NamespaceNetwork network, Path data, Path logs, TimingProfile pace, List<String> contacts)
             throws IOException {
@@ -104,7 +104,7 @@ final class ProcessCluster implements AutoCloseable {
         return List.copyOf(running.values());
     }
 
-    /** Starts the nodes that do not run, all at once, and waits until each has started; they have not joined by then. */
+    /** Starts the nodes that do not run, all at once, and waits until each has started; they have not joined yet. */
     void startAll() {
         startAll(number -> number);
     }

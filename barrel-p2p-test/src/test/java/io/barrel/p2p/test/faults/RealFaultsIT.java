@@ -17,8 +17,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Six nodes that go on through one fault after the other. A view holds five, so that a sound overlay of six is complete: each
- * scenario begins with that and ends with it.
+ * Six nodes that go on through one fault after the other. A view holds five, so that a sound overlay of six is
+ * complete: each scenario begins with that and ends with it.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealFaultsIT {

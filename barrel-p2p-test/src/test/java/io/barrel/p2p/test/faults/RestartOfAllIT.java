@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of a cluster of which each process is killed at the same moment, again and again: what it had on disk. */
+/** What is left of a cluster of which each process is killed at the same moment, repeatedly: what it had on disk. */
 class RestartOfAllIT {
 
     /** The profile pre-release sets five. */
@@ -29,8 +29,8 @@ class RestartOfAllIT {
     private static final long SECOND = 1_000;
 
     /**
-     * How many runs a kill may repeat: those whose end was not on disk yet. That is one on a fast disk; a job that is {@link #awaitRuns up to two seconds late}
-     * has run more often since the last write.
+     * How many runs a kill may repeat: those whose end was not on disk yet. That is one on a fast disk; a job that is
+     * {@link #awaitRuns up to two seconds late} has run more often since the last write.
      */
     private static final int REPEATED = 4;
 
@@ -96,7 +96,7 @@ class RestartOfAllIT {
     }
 
     /**
-     * Until those that were started last have run that often, and are hardly late: while they catch up, many runs end between two writes.
+     * Until the newest have run that often, and are hardly late: while they catch up, many runs end between two writes.
      */
     private void awaitRuns(int more) {
         List<NodeProcess> last = processes.subList(processes.size() - ALL.size(), processes.size());

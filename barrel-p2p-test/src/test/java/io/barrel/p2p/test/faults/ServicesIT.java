@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Services and messages of twelve nodes, most of which are not neighbours: active views hold three, and each exchanges an edge
- * every second. The same processes go through all of it; each scenario begins and ends with all twelve alive.
+ * Services and messages of twelve nodes, most of which are not neighbours: active views hold three, and each exchanges
+ * an edge every second. The same processes go through all of it; each scenario begins and ends with all twelve alive.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("pre-release")
@@ -235,7 +235,9 @@ class ServicesIT {
                 .isEqualTo(other.name().value());
     }
 
-    /** A link that was up when the path was cut may cost a call its time; the next finds the way. Idle links are closed soon. */
+    /**
+     * A link that was up when the path was cut may cost a call a timeout; the next is relayed. Idle links close soon.
+     */
     private static void awaitRelayedAnswer(NodeProcess from, String service, NodeProcess owner) {
         await().atMost(LONG_AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)

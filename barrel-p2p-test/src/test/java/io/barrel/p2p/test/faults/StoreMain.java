@@ -72,8 +72,8 @@ final class StoreMain {
     }
 
     /**
-     * Milliseconds until the node had started, and until it had read all entries; those in which the process had a processor
-     * until then; bytes of heap in use afterwards.
+     * Milliseconds until the node had started, and until it had read all entries; those in which the process had a
+     * processor until then; bytes of heap in use afterwards.
      */
     private static void started(ReplicatedMap<String, String> map, int count, long begin) {
         long started = System.nanoTime();

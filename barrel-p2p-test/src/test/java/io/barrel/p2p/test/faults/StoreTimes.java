@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures what the entries of a map cost on disk, in memory and at the start, and how many writes a disk stores. Not part of the
- * build, because other work on the machine is part of the figures (docs/evidence/store.md).
+ * Measures what the entries of a map cost on disk, in memory and at the start, and how many writes a disk stores. Not
+ * part of the build, because other work on the machine is part of the figures (docs/evidence/store.md).
  */
 class StoreTimes {
 

@@ -75,7 +75,10 @@ class SuspicionTimes {
         row(fault + " of n" + victim, range(suspected), range(dead));
     }
 
-    /** SIGSTOP of three seconds: no death, or one and one revival; and its services end only where it counts as dead, and as long as it does. */
+    /**
+     * SIGSTOP of three seconds: no death, or one and one revival; and its services end only where it counts as dead,
+     * and as long as it does.
+     */
     private void shortStop(ProcessCluster cluster, OfferedServices offers, int victim) {
         long begin = System.currentTimeMillis();
         cluster.node(victim).freeze();

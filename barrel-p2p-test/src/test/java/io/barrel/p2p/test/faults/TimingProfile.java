@@ -11,14 +11,14 @@ enum TimingProfile {
     DEFAULT,
 
     /**
-     * For many processes on two cores: patient with links, because a starting JVM takes the processor from the others for
-     * seconds; quick in all that would make a test wait, such as forgetting a peer that cannot be reached.
+     * For many processes on two cores: patient with links, because a starting JVM takes the processor from the others
+     * for seconds; quick in all that would make a test wait, such as forgetting a peer that cannot be reached.
      */
     TEST,
 
     /**
-     * {@link #TEST} with views of three, so that most nodes are not neighbours, which exchange an edge every second: full views so
-     * small would stay apart, once they are. Links that nobody needs are closed soon.
+     * {@link #TEST} with views of three, so that most nodes are not neighbours, which exchange an edge every second:
+     * full views so small would stay apart, once they are. Links that nobody needs are closed soon.
      */
     CHURN;
 

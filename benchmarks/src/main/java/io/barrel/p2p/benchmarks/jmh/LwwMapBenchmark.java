@@ -28,8 +28,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Writes and merges of a map of 10,000 keys with values of 64 bytes. Every figure is for one entry. A call handles a batch, so that
- * creating a new map before it does not count.
+ * Writes and merges of a map of 10,000 keys with values of 64 bytes. Every figure is for one entry. A call handles a
+ * batch, so that creating a new map before it does not count.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -22,7 +22,7 @@ interface Load {
                 .orElseThrow(() -> new IllegalArgumentException(name + " is not one of " + ALL));
     }
 
-    /** Sends a number to the node that is called, and waits for the reply. Fails with a {@link java.util.concurrent.CompletionException}. */
+    /** Sends a number to the callee and awaits the reply. Throws {@link java.util.concurrent.CompletionException}. */
     static ByteBuffer ask(BarrelP2p node, NodeId called, String address, int number) {
         return node.messaging()
                 .request(called, address, ByteBuffer.allocate(Integer.BYTES).putInt(0, number), Duration.ofSeconds(30))

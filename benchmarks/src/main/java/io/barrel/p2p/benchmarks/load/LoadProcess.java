@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One of the two processes. Both take the load and its number as arguments; the called one then prints its contact and runs until standard input ends, and the
- * caller, which gets that contact as third argument, prints a row of the table.
+ * One of the two processes. Both take the load and its number as arguments; the called one then prints its contact and
+ * runs until standard input ends, and the caller, which gets that contact as third argument, prints a row of the table.
  */
 public final class LoadProcess {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Brings each load to two new processes with little memory, at 1, 10 and 100 times what is usual, and prints a table. */
+/** Brings each load to two new processes with little memory, at 1, 10 and 100 times the usual, and prints a table. */
 public final class LoadSuite {
 
     private static final int HEAP = Integer.getInteger("load.heap", 256);

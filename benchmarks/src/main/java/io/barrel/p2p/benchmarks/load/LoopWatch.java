@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures how long the loop of a node works without a turn for others: a task is due on it each millisecond, and counts the processor time since the one
- * before. What the thread waits for a processor, or for the garbage collector, is not in it.
+ * Measures how long a node's loop works without yielding: a task is due on it each millisecond, and counts the CPU time
+ * since the one before. What the thread waits for a processor, or for the garbage collector, is not in it.
  */
 final class LoopWatch {
 
@@ -52,7 +52,7 @@ final class LoopWatch {
         loop.schedule(() -> look(loop, now), PERIOD_MILLIS);
     }
 
-    /** How many turns took over 5 ms since this was asked last, of how many, and the longest in milliseconds. Any thread. */
+    /** How many turns took over 5 ms since the last call, of how many, and the longest in milliseconds. Any thread. */
     String take() {
         return String.format(
                 Locale.ROOT, "%d of %,d, %.1f", longTurns.getAndSet(0), turns.getAndSet(0), longest.getAndSet(0) / 1e6);

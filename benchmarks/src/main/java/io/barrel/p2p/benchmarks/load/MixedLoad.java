@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Measures what two nodes with little memory hold, minute by minute, under a load of all kinds while a third is killed again and again. */
+/** Measures what two small-heap nodes hold each minute under mixed load while a third is killed repeatedly. */
 public final class MixedLoad {
 
     private static final String HEADER = "| Minute | Caller: heap, MiB | Descriptors | Direct memory, MB | Threads "
@@ -23,7 +23,7 @@ public final class MixedLoad {
 
     private MixedLoad() {}
 
-    /** Runs for as many minutes as the system property {@code load.minutes} says, and fails if a column has an upward trend. */
+    /** Runs for as many minutes as the system property {@code load.minutes} says, and fails if a column trends up. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         String table = run(Integer.getInteger("load.minutes", 30), Duration.ofMinutes(1));
         System.out.println(table);

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One of the nodes of {@link MixedLoad}. It takes its name, a directory and the contacts as arguments, and prints its contact when it has joined. For each line of standard input it
- * prints what the process holds, until the input ends.
+ * One of the nodes of {@link MixedLoad}. It takes its name, a directory and the contacts as arguments, and prints its
+ * contact when it has joined. For each line of standard input it prints what the process holds, until the input ends.
  */
 public final class MixedProcess {
 

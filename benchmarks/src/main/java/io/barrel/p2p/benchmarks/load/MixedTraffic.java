@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/** What the caller of {@link MixedLoad} does, from its own threads: requests to both other nodes, broadcasts, and services that come and go. */
+/** The calling threads of {@link MixedLoad}: requests to both other nodes, broadcasts, and service churn. */
 final class MixedTraffic {
 
     private static final int CALLERS = 64;
@@ -66,7 +66,7 @@ final class MixedTraffic {
         reply.handle((result, failure) -> result).join();
     }
 
-    /** Registers a service, and withdraws the oldest. Names return, because a cluster remembers for an hour which were withdrawn. */
+    /** Registers a service, and withdraws the oldest. Names recur, because a cluster remembers removals for an hour. */
     private void register() {
         offered.add(node.services()
                 .register("service-" + registered++ % NAMES, Map.of(), MessageHandler.replying(Message::payload)));

@@ -21,7 +21,7 @@ enum Trend {
         this.cell = cell;
     }
 
-    /** There is an upward trend if, after minute 5, each value of the last third is greater than all values of the first third. */
+    /** A trend is upward if, after minute 5, each value of the last third exceeds all values of the first third. */
     static Trend of(List<Integer> minutes) {
         List<Integer> counted = minutes.subList(Math.min(FIRST, minutes.size()), minutes.size());
         int third = counted.size() / 3;

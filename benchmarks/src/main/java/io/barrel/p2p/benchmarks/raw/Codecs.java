@@ -20,7 +20,7 @@ final class Codecs {
     static final int MAX_DATAGRAM = 16_000;
 
     private static final String PROTOCOL = "raw/1";
-    /** A node's links need only 30 s, because it keeps them alive. This program does not, and rests while others are measured. */
+    /** A node's links need only 30 s: it keeps them alive. This program does not, and idles while others run. */
     private static final long IDLE_MILLIS = 600_000;
 
     private static final long STREAM_WINDOW = 2 << 20;

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a stream into frames ({@code length:4 kind:1 id:8 payload}; the length does not count its own four bytes), and has the writer of
- * the stream.
+ * Splits a stream into frames ({@code length:4 kind:1 id:8 payload}; the length does not count its own four bytes), and
+ * has the writer of the stream.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failure ends the stream
 abstract class FrameReader extends ByteToMessageDecoder {

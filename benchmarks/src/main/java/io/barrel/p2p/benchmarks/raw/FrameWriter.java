@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects frames in one buffer, which is written at the end of the event loop's turn, or when the write before it is accepted. A
- * node does the same. Without this, each message would be a packet and raw QUIC would be slower than a node. Only used on the event loop.
+ * Collects frames in one buffer, flushed after each loop iteration, or when the write before it is accepted. A node
+ * does the same. Without this, each message would be a packet and raw QUIC would be slower than a node. On the loop.
  */
 final class FrameWriter {
 

@@ -57,8 +57,8 @@ public final class RawConnection implements AutoCloseable {
     /**
      * Sends a message without a reply. The payload must not change until {@code taken} is called.
      *
-     * @param taken called on the event loop with null when the message is accepted, which does not mean that it has arrived, or with the
-     *     failure
+     * @param taken called on the event loop with null when the message is accepted, which does not mean that it has
+     *     arrived, or with the failure
      */
     public void send(ByteBuffer payload, Consumer<@Nullable Throwable> taken) {
         loop.execute(() -> reader.writer().write(FrameReader.MESSAGE, 0, payload, taken));

@@ -17,7 +17,7 @@ public final class RawServer implements AutoCloseable {
      * Creates a server on any free port of loopback.
      *
      * @param messages receives messages without a reply; the buffer is only valid during the call
-     * @param requests returns the reply to a request; the request's buffer is only valid until the reply was copied, right after the call
+     * @param requests answers a request; its buffer is valid until the reply is copied, right after the call
      */
     public RawServer(Consumer<ByteBuffer> messages, UnaryOperator<ByteBuffer> requests) {
         socket = UdpSocket.bind(Codecs.server(new Connection(), new ChannelInitializer<QuicStreamChannel>() {

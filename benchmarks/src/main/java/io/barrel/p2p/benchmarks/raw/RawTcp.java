@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
 
 /**
- * The same frames as over raw QUIC, over one TCP connection with TLS. That is BoringSSL's, as QUIC's, if {@code netty-tcnative-boringssl-static} is there, and the
- * JDK's otherwise. What is opened stays open until the process ends.
+ * The same frames as over raw QUIC, over one TCP connection with TLS. That is BoringSSL's, as QUIC's, if
+ * {@code netty-tcnative-boringssl-static} is there, else the JDK's. Nothing is ever closed.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failure completes the connection's future
 public final class RawTcp {

@@ -1,4 +1,4 @@
-/** The minimal program over the same QUIC codec with the same settings: it shows what a message costs without any guarantees. */
+/** The minimal program with the same QUIC codec and settings: it shows what a message costs without any guarantees. */
 @NullMarked
 package io.barrel.p2p.benchmarks.raw;
 

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients of the application, as the service leads them: at each pod that is ready they ask for a price, which any pod may answer, and
- * post a message, which all ready pods must show.
+ * Clients of the application, as the service leads them: at each pod that is ready they ask for a price, which any pod
+ * may answer, and post a message, which all ready pods must show.
  */
 final class Clients implements AutoCloseable {
 

@@ -29,8 +29,8 @@ import org.springframework.boot.convert.DurationStyle;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The compose file's nodes as processes, and its Prometheus where there is one. They meet, ask each other, and one is stopped and
- * started again; then it is looked at what they say, and at what the rules and the dashboard find of it.
+ * The compose file's nodes as processes, and its Prometheus where there is one. They meet, ask each other, and one is
+ * stopped and started again; then it is looked at what they say, and at what the rules and the dashboard find of it.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each node has a loopback address of its own")
 @Tag("pre-release")

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A container of the image, as a process: the image's own command line and environment, and nothing of the environment of the
- * tests. Its root is a directory, below which it finds {@code /srv} and {@code /tmp}.
+ * A container of the image, as a process: the image's own command line and environment, and nothing of the environment
+ * of the tests. Its root is a directory, below which it finds {@code /srv} and {@code /tmp}.
  */
 final class Container extends NodeProcess {
 

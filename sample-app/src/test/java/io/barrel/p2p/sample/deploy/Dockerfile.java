@@ -12,7 +12,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The instructions of {@code deploy/Dockerfile} by stage, as far as they are used there: no quotes outside of JSON, no escapes.
+ * The instructions of {@code deploy/Dockerfile} by stage, as far as used there: no quotes outside of JSON, no escapes.
  *
  * @param stages in order, the last being the image
  */

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What stands for a container's network: an address of this machine's loopback that no other test has, and a file of names in
- * the place of a DNS server. So every container has its port 9100, and is found by its name.
+ * What stands for a container's network: an address of this machine's loopback that no other test has, and a file of
+ * names in the place of a DNS server. So every container has its port 9100, and is found by its name.
  *
  * @param hosts a file in the form of {@code /etc/hosts}
  * @param webPort published by the container for its web server
@@ -42,7 +42,7 @@ record Host(String address, Path hosts, int webPort) {
         return made;
     }
 
-    /** What differs from a container's own environment. Links outlast a moment in which the machine lets a node stand still. */
+    /** What differs from a container's own environment. Links outlast a short pause of a node. */
     Map<String, String> environment() {
         return Map.of(
                 "BARREL_P2P_BINDADDRESS",
@@ -54,8 +54,8 @@ record Host(String address, Path hosts, int webPort) {
     }
 
     /**
-     * A TCP port that nobody has at this moment, another one at each call. Below 32768 the system gives none to clients, so it is still free
-     * when a container starts, or starts again.
+     * A TCP port that nobody has at this moment, another one at each call. Below 32768 the system gives none to
+     * clients, so it is still free when a container starts, or starts again.
      */
     static int freePort() throws IOException {
         while (true) {

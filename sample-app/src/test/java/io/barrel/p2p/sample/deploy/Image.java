@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * What {@code deploy/Dockerfile} makes, as files in a directory: its instructions are carried out there, with the JVM of the
- * tests in the place of the base image's.
+ * What {@code deploy/Dockerfile} makes, as files in a directory: its instructions are carried out there, with the JVM
+ * of the tests in the place of the base image's.
  */
 final class Image {
 
@@ -47,7 +47,10 @@ final class Image {
         return new Image(last, dockerfile.image(), workDirectory, program);
     }
 
-    /** Has the image's environment and JVM options, but runs {@link NodeProcess#unpacked}: for many starts that do not depend on its files. */
+    /**
+     * Has the image's environment and JVM options, but runs {@link NodeProcess#unpacked}: for many starts that do not
+     * depend on its files.
+     */
     static Image withClassArchive(Path directory) {
         return new Image(directory, Dockerfile.read().image(), directory, NodeProcess.unpacked());
     }

@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The properties that mean something to the application: those of the configuration metadata on the class path, which the
- * starter's are part of, and those of its own {@code application.yaml}.
+ * The properties that mean something to the application: those of the configuration metadata on the class path, which
+ * the starter's are part of, and those of its own {@code application.yaml}.
  */
 final class KnownSettings {
 

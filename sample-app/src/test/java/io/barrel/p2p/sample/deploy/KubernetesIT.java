@@ -28,8 +28,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pods of the StatefulSet as processes: they find each other by the name of the headless service, and the probes tell those that
- * have joined from those that have not.
+ * Pods of the StatefulSet as processes: they find each other by the name of the headless service, and the probes tell
+ * those that have joined from those that have not.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a loopback address of its own")
 @Tag("pre-release")
@@ -124,7 +124,7 @@ class KubernetesIT {
         assertThat(probes(next)).containsExactly(200, 200, 200);
     }
 
-    /** The commands are those of docs/how-to/kubernetes.md, but for kubectl: the test does what an update does to the pods. */
+    /** The commands of docs/how-to/kubernetes.md, but for kubectl: the test does what an update does to the pods. */
     @Test
     void newCookieReachesEveryPodAndNothingIsLost() throws IOException, InterruptedException {
         Image image = Image.withClassArchive(Files.createDirectory(directory.resolve("image")));
@@ -180,7 +180,9 @@ class KubernetesIT {
         }
     }
 
-    /** Those that the alert BarrelP2pAuthFailures would report, but for the ones of a machine that has no time for them. */
+    /**
+     * Those that the alert BarrelP2pAuthFailures would report, but for the ones of a machine that has no time for them.
+     */
     private static double failedHandshakes(Container pod) {
         return pod.text("/actuator/prometheus")
                 .lines()

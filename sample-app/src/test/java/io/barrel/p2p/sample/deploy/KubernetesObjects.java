@@ -19,7 +19,7 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
-/** Reads Kubernetes' objects as its server does with strict validation: no field it does not know, no value of another type. */
+/** Reads Kubernetes' objects as its server does with strict validation: no unknown field, no value of another type. */
 final class KubernetesObjects {
 
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(

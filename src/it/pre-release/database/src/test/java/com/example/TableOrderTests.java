@@ -13,7 +13,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Without JPA nothing but the fence itself makes it wait for {@code schema.sql}, which fails if the table is there already. */
+/** Without JPA nothing but the fence itself makes it wait for {@code schema.sql}, which fails if the table exists. */
 @SpringBootTest(classes = TableOrderTests.Desk.class)
 class TableOrderTests {
 

@@ -11,8 +11,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Several threads that call the orders again and again, and count who answered. Their pauses leave the processors to the
- * applications that start meanwhile.
+ * Several threads that call the orders again and again, and count who answered. Their pauses leave the processors to
+ * the applications that start meanwhile.
  */
 final class Load implements AutoCloseable {
 

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 record Instance(ConfigurableApplicationContext context) implements Site, AutoCloseable {
 
     /**
-     * The subjects of the findings. The profile that fixes one has its name, up to the dot. The query cache comes first, because Hibernate
-     * turns the second-level cache on for it.
+     * The subjects of the findings. The profile that fixes one has its name, up to the dot. The query cache comes
+     * first, because Hibernate turns the second-level cache on for it.
      */
     static final List<String> FINDINGS = List.of(
             "hibernate-query-cache",

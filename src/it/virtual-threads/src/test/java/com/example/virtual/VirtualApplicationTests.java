@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Two applications whose threads are virtual form a cluster, and each runs what the other causes on virtual threads. */
+/** Two applications with virtual threads form a cluster, and each runs what the other causes on virtual threads. */
 class VirtualApplicationTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

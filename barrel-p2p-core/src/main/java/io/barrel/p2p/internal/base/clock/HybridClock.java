@@ -8,17 +8,15 @@ import java.util.function.LongSupplier;
 
 /**
  * Hybrid logical clock: timestamps that follow the wall clock, never repeat, never go back, and come after every
- * timestamp that
- * was {@linkplain #observe observed}. From Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical Physical Clocks",
- * OPODIS 2014, algorithm of figure 5, with both parts packed in one {@code long} as its section 6 suggests.
+ * timestamp that was {@linkplain #observe observed}. From Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical
+ * Physical Clocks", OPODIS 2014, algorithm of figure 5, with both parts packed in one {@code long} as its section 6
+ * suggests.
  *
- * <p>A timestamp is 48 bits of milliseconds since 1970 above 16 bits of counter. The topmost bit stays 0, so
- * timestamps are
- * compared as signed numbers and suffice until the year 6429. A full counter carries into the milliseconds.
+ * <p>A timestamp is 48 bits of milliseconds since 1970 above 16 bits of counter. The topmost bit stays 0, so timestamps
+ * are compared as signed numbers and suffice until the year 6429. A full counter carries into the milliseconds.
  *
  * <p>Promised: timestamps of one clock are unique and strictly increasing, over all threads. Not promised: that a
- * greater
- * timestamp of another node was made later, unless one was observed before the other was made.
+ * greater timestamp of another node was made later, unless one was observed before the other was made.
  *
  * <p>Thread-safe; no locks.
  */
@@ -26,8 +24,7 @@ public final class HybridClock {
 
     // The algorithm keeps (l, c): l the greatest wall time observed, c a counter among equal l. Packed as l << 16 | c,
     // the paper's case distinction is one maximum: the successor of the greatest timestamp seen, or the wall clock if
-    // that
-    // is ahead.
+    // that is ahead.
 
     private static final int COUNTER_BITS = 16;
     private static final long COUNTER_MASK = (1L << COUNTER_BITS) - 1;
@@ -84,8 +81,7 @@ public final class HybridClock {
 
     /**
      * Whether {@link #observe} takes the timestamp: it is not negative and at most {@code maxSkew} ahead of the wall
-     * clock,
-     * or not greater than {@link #highWater}, which it cannot move.
+     * clock, or not greater than {@link #highWater}, which it cannot move.
      */
     public boolean isAcceptable(long timestamp) {
         return timestamp >= 0 && (timestamp <= last.get() || !isAhead(timestamp));
@@ -93,14 +89,13 @@ public final class HybridClock {
 
     /**
      * Whether a timestamp lies in the future: more than {@code maxSkew} ahead of the wall clock. Some clock was wrong
-     * when
-     * it was made.
+     * when it was made.
      */
     public boolean isAhead(long timestamp) {
         return aheadMillis(timestamp) > maxSkewMillis && millis(timestamp) - millis(trusted) > maxSkewMillis;
     }
 
-    /** As {@link #advanceTo}, and its time does not count as the future: the wall clock may be behind. One thread only. */
+    /** As {@link #advanceTo}, and its time does not count as the future: the wall clock may be behind. One thread. */
     public void trust(long timestamp) {
         advanceTo(timestamp);
         if (trusted == 0) {
@@ -131,8 +126,7 @@ public final class HybridClock {
 
     /**
      * Continues from the wall clock if the latest timestamp {@linkplain #isAhead lies in the future}: the wall clock
-     * was
-     * ahead and has been corrected.
+     * was ahead and has been corrected.
      */
     public void resetIfAhead() {
         last.updateAndGet(timestamp -> isAhead(timestamp) ? 0 : timestamp);
@@ -148,8 +142,8 @@ public final class HybridClock {
 
     /**
      * Continues from a timestamp that was saved on disk: every later timestamp is greater. Not bounded by
-     * {@code maxSkew},
-     * because the wall clock may have stepped back since. Does nothing if the clock is already past that timestamp.
+     * {@code maxSkew}, because the wall clock may have stepped back since. Does nothing if the clock is already past
+     * that timestamp.
      *
      * @param timestamp a timestamp of this node, not negative
      */

@@ -49,8 +49,8 @@ final class PeerClocks {
      * @param peerMillis milliseconds since 1970
      * @param wall the same moment by this node's wall clock
      * @param now the same by the monotonic clock
-     * @param isAuthenticated whether the node had proved who it is; otherwise the reading is only reported, and does not
-     *     affect this node's time
+     * @param isAuthenticated whether the node had proved who it is; otherwise the reading is only reported, and does
+     *     not affect this node's time
      */
     void addReading(NodeId node, long peerMillis, long wall, long now, boolean isAuthenticated) {
         Reading reading = new Reading(peerMillis - now, now);

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks after a delay, on a thread that exists only while it is needed. It replaces {@code CompletableFuture.delayedExecutor} and
- * {@code orTimeout}, whose thread never ends and pins the class loader of its first user. Thread-safe.
+ * Runs tasks after a delay, on a thread that exists only on demand. Replaces {@code CompletableFuture.delayedExecutor}
+ * and {@code orTimeout}, whose thread never ends and pins its first user's class loader. Thread-safe.
  */
 public final class DelayScheduler {
 
@@ -34,7 +34,7 @@ public final class DelayScheduler {
         return executor.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Cancels the tasks that are not due yet, and waits at most a second for the thread to end. It may be used again afterwards. */
+    /** Cancels pending tasks, and waits at most a second for the thread to end. It may be used again afterwards. */
     public void stop() {
         synchronized (this) {
             if (executor != null) {

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread factory that can wait for its threads to end. An executor reports its termination while its last thread is still alive, and a servlet
- * container reports such a thread as a leak. Thread-safe.
+ * A thread factory that can wait for its threads to end. An executor reports its termination while its last thread is
+ * still alive, and a servlet container reports such a thread as a leak. Thread-safe.
  */
 public final class JoinableThreads implements ThreadFactory {
 
@@ -40,7 +40,7 @@ public final class JoinableThreads implements ThreadFactory {
     }
 
     /**
-     * Waits until no thread but the caller is alive, for at most that many milliseconds. An interrupt ends the wait and stays set.
+     * Waits until no thread but the caller is alive, at most that many ms. An interrupt ends the wait and stays set.
      *
      * @return whether they have ended
      */

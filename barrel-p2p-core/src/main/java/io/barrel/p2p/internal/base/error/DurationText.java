@@ -4,8 +4,8 @@ import java.math.BigInteger;
 import java.time.Duration;
 
 /**
- * Durations as a configuration takes them: a count of the coarsest unit that is exact, such as {@code 0s}, {@code 1500ms},
- * {@code 90s} or {@code 5m}.
+ * Durations as a configuration takes them: a count of the coarsest unit that is exact, such as {@code 0s},
+ * {@code 1500ms}, {@code 90s} or {@code 5m}.
  */
 public final class DurationText {
 

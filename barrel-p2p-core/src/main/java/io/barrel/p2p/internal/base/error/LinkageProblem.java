@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a {@link LinkageError}: which class does not fit, which one uses it, and in which jars they are. Loads neither of them. Immutable. */
+/** Explains a {@link LinkageError}: the incompatible class, its user, and their jars. Loads neither. Immutable. */
 public final class LinkageProblem {
 
     /** Bounds the search, because causes may form a cycle. */

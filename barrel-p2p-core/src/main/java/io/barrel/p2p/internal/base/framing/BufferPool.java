@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Direct buffers for the content of frames, which a stream can take without a copy. They are allocated when first needed and then used again. Only
- * the garbage collector frees them, so none is freed while a thread still reads it. Any thread.
+ * Direct buffers for the content of frames, which a stream can take without a copy. They are allocated lazily and
+ * reused. Only the garbage collector frees them, so none is freed while a thread still reads it. Any thread.
  *
  * <p>Netty's pool is not used, because state machines must not know Netty, and it frees memory explicitly. A buffer is
  * reused only after the stream has released it too, or a peer that acknowledges early could receive messages for other
@@ -58,7 +58,7 @@ public final class BufferPool {
         return sizes.stream().mapToInt(SizeClass::inUse).sum();
     }
 
-    /** The buffers of one size. The one that was used last is used first, because it may still be in the processor's cache. */
+    /** The buffers of one size. The last one used is reused first, because it may still be in the processor's cache. */
     private final class SizeClass {
 
         private final int capacity;

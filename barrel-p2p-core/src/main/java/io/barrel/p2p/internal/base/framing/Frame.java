@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param protocol the protocol of the payload, 0 to 255; one of {@link Protocols}, others are ignored and counted
  * @param payload the encoded message; position to limit, at most {@link Limits#MAX_FRAME_PAYLOAD} bytes; not modified
  *     and not kept by the receiver after the call that delivers it
- * @param rest what follows the payload, and belongs to it for the receiver: content that need not be copied behind a header; empty in a frame
- *     that came
+ * @param rest what follows the payload, and belongs to it for the receiver: content that need not be copied behind a
+ *     header; empty in a frame that came
  * @param pooled the buffer whose content is the rest; null if that is on the heap. To keep the frame, retain the buffer
  */
 public record Frame(

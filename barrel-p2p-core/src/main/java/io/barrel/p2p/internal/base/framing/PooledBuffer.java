@@ -32,7 +32,7 @@ public final class PooledBuffer {
     }
 
     /**
-     * Sets which range of the {@linkplain #contentArea area} is the content, and returns a view of it. Once, before sending.
+     * Sets the content's range in the {@linkplain #contentArea area}, and returns a view of it. Once, before sending.
      */
     public ByteBuffer content(int offset, int bytes) {
         start = HEADROOM + offset;

@@ -5,14 +5,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
 
 /**
- * The part of the JVM's heap that a node gives to messages and broadcasts, while they wait, are handled or are kept. Each kind has its own
- * budget, so that none takes the place of another. The same object over restarts of the node. Any thread.
+ * The part of the JVM's heap that a node gives to messages and broadcasts, while they wait, are handled or are kept.
+ * Each kind has its own budget, so that none starves another. The same object over restarts of the node. Any thread.
  *
  * <p>One address or sender gets at most seven eighths of a budget.
  */
 public final class NodeMemory {
 
-    /** The share of the heap if none is configured, in percent: with all budgets exhausted, 256 MiB leave 100 MiB to the application. */
+    /** The default heap share, in percent: with all budgets exhausted, 256 MiB leave 100 MiB to the application. */
     public static final int DEFAULT_PERCENT = 60;
 
     /** The share of the heap for maps and reminders if none is configured, in percent. */

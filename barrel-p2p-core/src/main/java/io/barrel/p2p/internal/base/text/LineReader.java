@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of a text as people save it, in bounded memory: UTF-8, or UTF-16 with a byte order mark, with any line
- * ends. Bytes that are not valid become a lone surrogate, which no valid text has. For one thread.
+ * Reads the lines of a text as people save it, in bounded memory: UTF-8, or UTF-16 with a byte order mark, with any
+ * line ends. Bytes that are not valid become a lone surrogate, which no valid text has. For one thread.
  */
 public final class LineReader {
 

@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps payloads and values out of the log. The exceptions of converters quote what they could not convert, in forms that
- * nobody can know, so their messages are dropped whole. Any thread.
+ * Keeps payloads and values out of the log. The exceptions of converters quote what they could not convert, in forms
+ * that nobody can know, so their messages are dropped whole. Any thread.
  */
 public final class Redaction {
 
@@ -35,7 +35,7 @@ public final class Redaction {
         return showValuesCount.get() > 0;
     }
 
-    /** A copy of a failure and its causes that has only class names and stack traces; the failure itself if values are shown. */
+    /** A copy of a cause chain with only class names and stack traces; the failure itself if values are shown. */
     public static Throwable of(Throwable failure) {
         return of(failure, any -> "");
     }

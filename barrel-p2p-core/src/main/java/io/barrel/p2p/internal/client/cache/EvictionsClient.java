@@ -166,7 +166,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         }
     }
 
-    /** Has the other nodes clear the caches whose evictions were not sent. If that fails too, the next eviction or start repeats it. */
+    /** Has peers clear the caches with unsent evictions. If that fails too, the next eviction or start repeats it. */
     @SuppressWarnings("FutureReturnValueIgnored") // handled here
     private void clearUnsent() {
         ServicePort node = unsent.isEmpty() ? null : running.get().orElse(null);

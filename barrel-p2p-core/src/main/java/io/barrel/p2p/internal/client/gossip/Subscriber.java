@@ -85,7 +85,7 @@ final class Subscriber {
         }
     }
 
-    /** A broadcast since when it waits, and how many before it were lost; without a broadcast if the last ones were lost. */
+    /** A broadcast, its enqueue time, and how many before it were lost; no broadcast if the last ones were lost. */
     private record Queued(@Nullable SharedBroadcast offer, long missed, int bytes, long since) {}
 
     Subscriber(

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * The subscribers of each topic. Kept over restarts of the node, each of which has its own executor. Any thread; listeners
- * are called on that executor only.
+ * The subscribers of each topic. Kept over restarts of the node, each of which has its own executor. Any thread;
+ * listeners are called on that executor only.
  */
 public final class Subscribers {
 
@@ -56,8 +56,8 @@ public final class Subscribers {
     }
 
     /**
-     * Runs listeners on that executor from now on, each in one task at a time. What waited for a thread of the former one,
-     * which may have been shut down, runs on the new one.
+     * Runs listeners on that executor from now on, each in one task at a time. What waited for a thread of the former
+     * one, which may have been shut down, runs on the new one.
      */
     public void runOn(Executor newExecutor) {
         scheduler = new ListenerScheduler(newExecutor);

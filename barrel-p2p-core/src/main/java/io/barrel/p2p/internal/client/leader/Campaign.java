@@ -52,8 +52,8 @@ final class Campaign implements SeatListener {
     private volatile @Nullable HeldLeadership latest;
 
     /**
-     * Creates a campaign without candidacies. {@code onCandidacyClosed} is called after each candidacy that closes, and checks
-     * whether it was the last.
+     * Creates a campaign without candidacies. {@code onCandidacyClosed} is called after each candidacy that closes, and
+     * checks whether it was the last.
      */
     Campaign(
             String election,
@@ -109,7 +109,7 @@ final class Campaign implements SeatListener {
         return held == null || held.isExpired() ? Optional.empty() : Optional.of(held);
     }
 
-    /** Whether this node has had the seat with that fence, and its lease has ended. The claim follows a moment later. */
+    /** Whether this node held the seat with that fence, and its lease has ended. The claim follows a moment later. */
     boolean isExpired(Fence seat) {
         HeldLeadership held = latest;
         return held != null && held.seat().equals(seat) && held.isExpired();

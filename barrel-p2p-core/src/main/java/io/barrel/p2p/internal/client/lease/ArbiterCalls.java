@@ -57,7 +57,7 @@ public final class ArbiterCalls {
         }
     }
 
-    /** As {@link LeaseArbiter#acquire}. A lease that is granted too late, or may have been in a failed call, is released. */
+    /** As {@link LeaseArbiter#acquire}. Releases a lease granted too late, or possibly granted in a failed call. */
     @SuppressWarnings("FutureReturnValueIgnored") // a lease that is not released expires
     public CompletableFuture<OptionalLong> acquire(LeaseRequest request, long minimumTerm) {
         CompletableFuture<OptionalLong> reply =

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks for a lease until it is granted, and renews it until it is lost or closed. It is never held again after that.
  *
- * <p>The lease is counted by the monotonic clock, from before the request was sent, and for four fifths of its duration.
- * The rest is the margin for clocks that run at different rates, and for work to react to an interrupt.
+ * <p>The lease is counted by the monotonic clock, from before the request was sent, and for four fifths of its
+ * duration. The rest is the margin for clocks that run at different rates, and for work to react to an interrupt.
  *
- * <p>If all work is leased, the shared store is reconciled after the grant and before the release, so that each holder knows
- * what the former one did.
+ * <p>If all work is leased, the shared store is reconciled after the grant and before the release, so that each holder
+ * knows what the former one did.
  *
  * <p>On the loop, except {@link #isHeld}, {@link #term} and {@link #close}.
  */
@@ -92,8 +92,8 @@ public final class LeaseKeeper {
     }
 
     /**
-     * If all work is leased, defers a step until the shared store has this node's changes of jobs and reminders, or the lease
-     * has ended: a successor would repeat a run that cannot be recorded. Any thread.
+     * If all work is leased, defers a step until the shared store has this node's changes of jobs and reminders, or the
+     * lease has ended: a successor would repeat a run that cannot be recorded. Any thread.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the store reports its failures
     public void afterStored(Runnable step) {

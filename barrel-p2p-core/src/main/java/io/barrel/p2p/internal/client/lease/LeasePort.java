@@ -18,8 +18,8 @@ public interface LeasePort extends ClaimPort {
     boolean mayBeSplit();
 
     /**
-     * Completes when the durable states and the shared store each have what the other had at this call. Fails if that takes
-     * too long, or the node stops.
+     * Completes when the durable states and the shared store each have what the other had at this call. Fails if that
+     * takes too long, or the node stops.
      */
     CompletableFuture<Void> reconcile();
 }

@@ -111,8 +111,8 @@ public final class Leases implements Capability {
     }
 
     /**
-     * Leaves the seat of a group to other candidates, which may reach the arbiter. The last candidate stays, so that one
-     * is asking when the arbiter is back.
+     * Leaves the seat of a group to other candidates, which may reach the arbiter. The last candidate stays, so that
+     * one is asking when the arbiter is back.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // resigning does not fail
     public void giveWay(String group) {

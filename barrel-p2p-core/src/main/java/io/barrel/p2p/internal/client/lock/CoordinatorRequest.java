@@ -6,8 +6,8 @@ import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the {@link LockCoordinator} to lead a new name, and waits for its successor if it fails. Until a crash is noticed,
- * broadcasts can take longer than a candidate waits, so nodes that campaigned at once could all lead. On the loop.
+ * Asks the {@link LockCoordinator} to lead a new name, and awaits its successor if it fails. Until a crash is noticed,
+ * broadcasts can outlast a candidate's wait, so nodes that campaigned at once could all lead. On the loop.
  */
 final class CoordinatorRequest {
 

@@ -27,7 +27,7 @@ final class LeaderTakeovers {
      */
     static final long PREDECESSOR_MILLIS = 1_000 + LockMachine.PERIOD_MILLIS;
 
-    /** A candidate that is alive and does not answer is not waited for any longer: its broadcasts have arrived by then. */
+    /** A live candidate that does not answer is not waited for any longer: its broadcasts have arrived by then. */
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private final LockContext context;

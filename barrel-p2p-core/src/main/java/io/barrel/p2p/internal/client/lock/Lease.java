@@ -109,7 +109,7 @@ public final class Lease {
         return locks.call((requests, result) -> requests.release(this, result));
     }
 
-    /** The caller does not want the lock any more. If it is or gets granted, it is released without a minimum duration. */
+    /** The caller no longer wants the lock. If it is or gets granted, it is released without a minimum duration. */
     @SuppressWarnings("FutureReturnValueIgnored") // a lease that is not released expires
     public void cancel() {
         LockLease lease = exclusive;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Grants, extends and releases the locks whose elections this node leads. Replies when the record is stored. On the loop. */
+/** Grants, extends and releases locks whose elections this node leads. Replies once a record is stored. On the loop. */
 final class LockArbiter {
 
     private final LockContext context;

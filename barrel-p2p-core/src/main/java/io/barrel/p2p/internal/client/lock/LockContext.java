@@ -47,10 +47,10 @@ interface LockContext {
         return holder == null ? null : holder.holder();
     }
 
-    /** Sends a request, also to this node. There is always a reply: {@link LockReply.Outcome#UNKNOWN} for a missing one. */
+    /** Sends a request, also to this node. A missing reply is reported as {@link LockReply.Outcome#UNKNOWN}. */
     void send(NodeId to, LockRequest request, Consumer<LockReply> reply);
 
-    /** Replicates a record, and answers when it is on the disk of this node and of a neighbour, as far as they can write. */
+    /** Replicates a record, and answers when it is on this node's disk and a neighbour's, as far as they can write. */
     void write(LockRecord record, Consumer<CommandResult> callback);
 
     /** Calls {@link LockMachine#onTimer} after a delay in milliseconds. There is one timer: this replaces it. */

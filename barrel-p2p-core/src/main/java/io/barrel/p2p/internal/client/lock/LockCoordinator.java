@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elects the node that leads the election of each new name at once. A candidate ordinarily waits a second for a competing
- * claim, which would limit a thread to one new name a second. Nodes that ask the coordinator first make no competing claim.
- * On the loop.
+ * Elects the node that leads the election of each new name at once. A candidate ordinarily waits a second for a
+ * competing claim, which would limit a thread to one new name a second. Nodes that ask the coordinator first make no
+ * competing claim. On the loop.
  */
 final class LockCoordinator {
 
@@ -73,8 +73,8 @@ final class LockCoordinator {
     }
 
     /**
-     * Whether this node leads names for a node with that scope. It does not for another application without a scope: that
-     * would look like a conflict of names.
+     * Whether this node leads names for a node with that scope. It does not for another application without a scope:
+     * that would look like a conflict of names.
      */
     boolean canServe(Scope sender) {
         Scope localScope = context.scope();

@@ -112,8 +112,8 @@ final class LockElections {
     }
 
     /**
-     * As the coordinator, leads a name without candidates at once. {@link Outcome#REFUSED} leaves the name to an ordinary
-     * election.
+     * As the coordinator, leads a name without candidates at once. {@link Outcome#REFUSED} leaves the name to an
+     * ordinary election.
      *
      * @param sender the scope of the node that asks
      */

@@ -28,8 +28,8 @@ record LockRecord(
         List<Run> runs) {
 
     /**
-     * How long a record is kept after its lock has ended, in milliseconds. Longer than five minutes, so that a task that
-     * runs every five minutes is known at its next tick.
+     * How long a record is kept after its lock has ended, in milliseconds. Longer than five minutes, so that a task
+     * that runs every five minutes is known at its next tick.
      */
     static final long RETENTION_MILLIS = 360_000;
 

@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The locks of a node that may be started and stopped. Any node gets a free lock, and until when a lock is held is
- * replicated and on disk. Pauses and network partitions can lead to two holders, unless locks are exclusive: see {@link LockLease}.
- * Any thread; no method blocks.
+ * replicated and on disk. Pauses and network partitions can lead to two holders, unless locks are exclusive: see
+ * {@link LockLease}. Any thread; no method blocks.
  */
 public final class Locks implements Capability {
 
-    /** How long a request waits for a leader to decide. Longer than a node that finds no other waits before it leads. */
+    /** How long a request waits for a leader to decide. Longer than a lone node waits before it leads. */
     public static final Duration DECISION_TIMEOUT = Duration.ofSeconds(30);
 
     /** The maximum number of requests of a node that wait at a time. */
@@ -77,8 +77,8 @@ public final class Locks implements Capability {
      * @param name any text
      * @param atMost when the lock ends by itself, counted from the grant; cut to a hundred years
      * @param atLeast for how long it is held even if it is released earlier
-     * @param task names the scheduled task that asks; null for other callers. A scheduled task is also refused if another
-     *     node has run the same tick
+     * @param task names the scheduled task that asks; null for other callers. A scheduled task is also refused if
+     *     another node has run the same tick
      */
     public Lease acquire(String name, Duration atMost, Duration atLeast, @Nullable String task) {
         RunningLocks locks = running;
@@ -179,7 +179,7 @@ public final class Locks implements Capability {
                         answered -> answered ? freeGrant(known) : CompletableFuture.completedFuture(Result.UNDECIDED)));
     }
 
-    /** Releases the lease of a lock that is held, if locks are exclusive. Returns false if the arbiter does not answer. */
+    /** Releases the lease of a held lock, if locks are exclusive. Returns false if the arbiter does not answer. */
     private CompletableFuture<Boolean> freeLease(String name) {
         RunningLocks current = running;
         return held().thenCompose(locks -> locks.stream()

@@ -4,8 +4,8 @@ import io.barrel.p2p.internal.client.lock.LockRecord.Run;
 
 /**
  * A call of a scheduler. It is refused a free lock if the scheduler of another node has run the same tick. Each node
- * takes the times from its own clock, as its scheduler does, so that a tick has the same time on all nodes even if their
- * clocks differ. Times are in milliseconds since 1970.
+ * takes the times from its own clock, as its scheduler does, so that a tick has the same time on all nodes even if
+ * their clocks differ. Times are in milliseconds since 1970.
  *
  * @param task distinguishes the tasks that share a lock
  * @param at when the scheduler asked

@@ -8,7 +8,7 @@ final class TickHistory {
 
     private static final int MAX_ENTRIES = 10_000;
 
-    /** A scheduler that was busy makes up for the ticks of a fixed rate at once. Such calls follow each other this soon. */
+    /** A busy scheduler catches up on the ticks of a fixed rate at once. Such calls follow each other this soon. */
     private static final long CATCH_UP_GAP_MILLIS = 50;
 
     /** Calls count as catching up for this long, so that a task with a very short interval is not refused forever. */

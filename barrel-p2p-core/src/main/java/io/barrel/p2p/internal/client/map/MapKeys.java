@@ -48,8 +48,8 @@ final class MapKeys<K> {
     }
 
     /**
-     * A key that changes when it is read back, such as a date that loses its zone, gets no identity: distinct keys could
-     * have the same one, and would replace each other.
+     * A key that changes when it is read back, such as a date that loses its zone, gets no identity: distinct keys
+     * could have the same one, and would replace each other.
      */
     private SerializedKey identified(K key, ByteString form) {
         if (serializer.isVerbatim()) {

@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Defers the scheduling of a repeating reminder until the node has read its shared store: the row may be the only copy of the
- * reminder's progress, and the write would replace it. Defers any call while the time is in doubt, because a delay
- * counts from it. Later calls for that reminder keep their order. Any thread.
+ * Defers the scheduling of a repeating reminder until the node has read its shared store: the row may be the only copy
+ * of the reminder's progress, and the write would replace it. Defers any call while the time is in doubt, because a
+ * delay counts from it. Later calls for that reminder keep their order. Any thread.
  */
 final class DeferredReminderCalls {
 

@@ -23,8 +23,8 @@ final class InterruptibleRun {
     }
 
     /**
-     * Runs it on the calling thread. A run that was interrupted is no success even if it returns: it is unknown whether it
-     * has finished its work.
+     * Runs it on the calling thread. A run that was interrupted is no success even if it returns: it is unknown whether
+     * it has finished its work.
      *
      * @param failed called if it did not succeed, with what it threw, if anything
      */

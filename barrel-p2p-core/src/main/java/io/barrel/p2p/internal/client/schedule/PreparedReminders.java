@@ -177,7 +177,7 @@ public final class PreparedReminders {
         return known.isRunning() ? Cancelled.RUNNING : Cancelled.WAITING;
     }
 
-    /** Applies what this node has prepared; the calling thread reads it at once. Fails as {@link #apply(ReplicaEntry)}. */
+    /** Applies what this node has prepared; this thread reads it at once. Fails as {@link #apply(ReplicaEntry)}. */
     public CompletableFuture<Applied> apply(Change change, Prepared prepared) {
         return pending.add(change.topic(), change.name(), prepared.state(), submit(prepared.entry()));
     }

@@ -141,7 +141,7 @@ public final class RemindersClient implements Reminders, Capability {
                 });
     }
 
-    /** Throws the {@link IllegalArgumentException} that {@link #schedule} would throw now for a reminder, and schedules nothing. */
+    /** Throws the {@link IllegalArgumentException} that {@link #schedule} would throw now, and schedules nothing. */
     public void check(Reminder reminder) {
         reminder.recurrence().ifPresent(recurrence -> readers.read(recurrence.text()));
         running.get().ifPresent(node -> reminder.state(node.wallMillis()));
@@ -418,7 +418,7 @@ public final class RemindersClient implements Reminders, Capability {
         leases.onStopped();
     }
 
-    /** The node learns of no further handler until {@link #resumeHandlers}. Called before its start, so that it fires nothing. */
+    /** The node learns of no further handler until {@link #resumeHandlers}. Called before its start, so none fires. */
     public void pauseHandlers() {
         paused = true;
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the lease of a job or a topic of reminders while the scheduler wants it or a run is in progress, and interrupts the
- * runs if it is lost. A lease has the name of its group of claims. Any thread.
+ * Keeps the lease of a job or a topic of reminders while the scheduler wants it or a run is in progress, and interrupts
+ * the runs if it is lost. A lease has the name of its group of claims. Any thread.
  */
 final class TaskLeases {
 

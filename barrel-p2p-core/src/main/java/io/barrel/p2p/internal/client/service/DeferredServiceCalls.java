@@ -40,7 +40,7 @@ final class DeferredServiceCalls {
 
     private final JoinableThreads threads = JoinableThreads.daemons("barrel-p2p-early-calls");
 
-    /** Its threads end some time after the start of the node. One of them makes the calls, the others complete their results. */
+    /** Its threads end some time after the node starts. One makes the calls, the others complete their results. */
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             THREADS, THREADS, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
 
@@ -101,7 +101,7 @@ final class DeferredServiceCalls {
         return call.apply(payload, timeout);
     }
 
-    /** Waits at most a second until the calls that waited have failed and the threads have ended. Called when the node has stopped. */
+    /** Waits at most a second until deferred calls have failed and the threads have ended. Called after the stop. */
     void awaitIdle() {
         executor.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
         threads.join(STOP_MILLIS);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** A service call with failover: tries the instances in turn, while none may have handled it and time is left. */
 final class ServiceCall {
 
-    /** How many instances are tried. If none of them handled the call, the reason is probably not one of the instances. */
+    /** How many instances are tried. If none of them handled the call, the reason is probably elsewhere. */
     static final int MAX_TRIES = 10;
 
     /** Failures after which no other instance is tried: another one would fail as well, or the call was answered. */
@@ -97,7 +97,7 @@ final class ServiceCall {
         }
     }
 
-    /** A node may be gone. It takes seconds until that is certain, and an idempotent call does not wait for it. Any thread. */
+    /** A node may be gone. Confirming that takes seconds, and an idempotent call does not wait for it. Any thread. */
     void onSuspected(NodeId node) {
         Attempt attempt = current;
         if (idempotent && attempt != null && attempt.node().equals(node) && !attempt.last()) {

@@ -159,7 +159,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
         return handlers.hasLocal(ServiceNames.address(service));
     }
 
-    /** The instances that a call may go to. Those of this node count before the loop has listed them, local ones if there is no other. */
+    /** The instances to call. Those of this node count before the loop lists them, local ones if there is no other. */
     private List<ServiceInstance> callable(String service) {
         ServicePort node = running.get().orElse(null);
         if (node == null) {
@@ -337,7 +337,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
                 : Optional.empty();
     }
 
-    /** Whether no instance of a service is known, but this node has just started and is still learning what the cluster offers. */
+    /** Whether no instance of a service is known, but this node is new and still learning what the cluster offers. */
     private boolean mayBeKnownSoon(String service) {
         ServicePort node = running.get().orElse(null);
         return node != null

@@ -242,7 +242,7 @@ final class LocalPartition {
         }
     }
 
-    /** The claims report that the partition has moved. With a release timeout of zero, {@code releasing} may still run. */
+    /** The claims report that the partition has moved. With a zero release timeout, {@code releasing} may still run. */
     synchronized void onMoved() {
         if (phase == Phase.RELEASING && invoker.releaseMillis() == 0) {
             held = null;

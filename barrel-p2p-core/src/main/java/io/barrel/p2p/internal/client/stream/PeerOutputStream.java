@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes a stream and blocks while the other side does not read. Some writes are under way while the application prepares the
- * next one. For one thread at a time.
+ * Writes a stream and blocks while the other side does not read. Some writes are under way while the application
+ * prepares the next one. For one thread at a time.
  */
 final class PeerOutputStream extends OutputStream {
 

@@ -17,7 +17,7 @@ public interface StreamPort {
     /**
      * Sends and receives for a stream from now on.
      *
-     * @return fails with {@link StreamFailure#OVERLOADED} if the node has too many, and with {@link StreamFailure#STOPPED}
+     * @return fails with {@link StreamFailure#OVERLOADED} if the node has too many, or {@link StreamFailure#STOPPED}
      */
     CompletableFuture<StreamChannel> begin(StreamParameters parameters);
 

@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams of a node that may be started and stopped. A stream is opened with a message, which also links the nodes if they are
- * not linked; its bytes do not travel as messages. Any thread.
+ * The streams of a node that may be started and stopped. A stream is opened with a message, which also links the nodes
+ * if they are not linked; its bytes do not travel as messages. Any thread.
  */
 public final class StreamsClient implements Streams {
 

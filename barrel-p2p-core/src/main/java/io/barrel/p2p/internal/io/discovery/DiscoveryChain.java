@@ -69,7 +69,8 @@ public final class DiscoveryChain {
 
     /**
      * The contacts of all backends in their order, then those behind DNS names, then those of registries, so that a
-     * database that is down delays no other source; each once, at most {@link #MAX_CONTACTS}. The same address under two names, or with and without a name, is two contacts: the name may be out of date.
+     * database that is down delays no other source; each once, at most {@link #MAX_CONTACTS}. The same address under
+     * two names, or with and without a name, is two contacts: the name may be out of date.
      *
      * @param found receives each contact as soon as it is known, within this call
      * @return why backends failed, by their names
@@ -119,8 +120,8 @@ public final class DiscoveryChain {
     }
 
     /**
-     * Whether each node that may dial this one is listed where it looks: in a shared directory, or in a registry. Beside
-     * a list of contacts, a registry lacks the nodes that a rolling update has not replaced yet.
+     * Whether each node that may dial this one is listed where it looks: in a shared directory, or in a registry.
+     * Beside a list of contacts, a registry lacks the nodes that a rolling update has not replaced yet.
      */
     public boolean listsAllNodes(Path dataDir) {
         return hasDirectoryOutside(dataDir)
@@ -203,7 +204,7 @@ public final class DiscoveryChain {
         }
     }
 
-    /** Some of the endpoint files that were written a day or more before this node's own; at most 64 of each directory. */
+    /** Some of the endpoint files written a day or more before this node's own; at most 64 of each directory. */
     public List<StaleEndpoint> outdated() {
         List<StaleEndpoint> outdated = new ArrayList<>();
         files(files -> outdated.addAll(files.outdated()));
@@ -240,7 +241,7 @@ public final class DiscoveryChain {
         return backends.stream().map(backend -> backend.backend().name()).toList();
     }
 
-    /** A class that one of these lacks is missing from the node; what another backend throws concerns only that backend. */
+    /** A class that one of these lacks is missing from the node; what another backend throws concerns only it. */
     private static boolean isBuiltIn(DiscoveryBackend backend) {
         return backend instanceof StaticDiscovery
                 || backend instanceof FileDiscovery

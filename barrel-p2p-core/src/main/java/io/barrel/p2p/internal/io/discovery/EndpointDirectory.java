@@ -89,7 +89,7 @@ public final class EndpointDirectory {
         return files;
     }
 
-    /** Some of the files that were written so long before this node's own that their nodes may be gone; none if there is no such file. */
+    /** Some files written so long before this node's own that their nodes may be gone; may be empty. */
     public List<Entry> outdated(Path localFile) throws IOException {
         Entry latest = entry(localFile);
         if (latest == null) {

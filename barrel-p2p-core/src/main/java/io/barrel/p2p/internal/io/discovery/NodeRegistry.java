@@ -38,7 +38,7 @@ public interface NodeRegistry extends DiscoveryBackend {
      */
     record Row(NodeId node, PeerAddress address, long startedAt, long renewedAt, long ageMillis) {
 
-        /** Whether its node renews it within seconds when there is doubt. Release 3, which counts milliseconds, does not. */
+        /** Whether its node renews it within seconds when in doubt. Release 3, which counts milliseconds, does not. */
         public boolean isPrompt() {
             return startedAt > 100_000_000_000_000L;
         }

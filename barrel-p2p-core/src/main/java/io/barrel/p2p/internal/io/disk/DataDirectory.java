@@ -86,8 +86,8 @@ public final class DataDirectory implements AutoCloseable {
      * derived one. The first name is stored, on disk before this returns, so that a copy of the directory is the same
      * node whatever its configuration says.
      *
-     * @throws NodeStartException if {@code node.name} is damaged or cannot be written, or if the directory's state belongs to
-     *     a node of another name
+     * @throws NodeStartException if {@code node.name} is damaged or cannot be written, or if the directory's state
+     *     belongs to a node of another name
      */
     public synchronized NodeId nodeName(Optional<NodeId> configured, Supplier<NodeId> derived) {
         Path file = path.resolve(NAME_FILE);
@@ -139,7 +139,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Begins a new incarnation: the greater of the clock and the last incarnation plus one, on disk before this returns.
+     * Begins a new incarnation: the greater of the clock and the last incarnation plus one, on disk on return.
      *
      * @param self this node's name
      * @param hlcNow a fresh timestamp of the hybrid clock, already advanced to {@link #highWater}

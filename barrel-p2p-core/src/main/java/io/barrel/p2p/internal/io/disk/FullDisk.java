@@ -27,7 +27,7 @@ public final class FullDisk {
                 || isFullAt(path);
     }
 
-    /** What to do if a node cannot start because something could not be written: {@code otherwise} if the disk has space. */
+    /** What to do if a node cannot start because a write failed: {@code otherwise} if the disk has space. */
     static String remedy(Exception failure, Path path, String otherwise) {
         return isCauseOf(failure, path) ? REMEDY : otherwise;
     }

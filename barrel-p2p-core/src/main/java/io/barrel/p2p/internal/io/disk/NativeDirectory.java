@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory into which Netty or SQLite unpacks a native library. It is the first that works of: the one named by the
- * library's own system property, the temporary directory, the one named by the other library's property, and
+ * The directory into which Netty or SQLite unpacks a native library. It is the first that works of: the one named by
+ * the library's own system property, the temporary directory, the one named by the other library's property, and
  * {@value #NAME} in the data directory. Immutable; blocks on the disk.
  */
 public final class NativeDirectory {

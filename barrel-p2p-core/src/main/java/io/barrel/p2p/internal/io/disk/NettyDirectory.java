@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives Netty a {@link NativeDirectory}. Netty fixes its directory when it loads its first native library, for whomever,
- * so the choice is made once, and as early as possible. Safe for use by any thread.
+ * Gives Netty a {@link NativeDirectory}. Netty fixes its directory when it loads its first native library, for
+ * whomever, so the choice is made once, and as early as possible. Safe for use by any thread.
  */
 public final class NettyDirectory {
 

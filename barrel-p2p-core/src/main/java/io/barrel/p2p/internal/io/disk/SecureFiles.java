@@ -285,9 +285,7 @@ public final class SecureFiles {
         }
     }
 
-    /**
-     * Writes after the present content of a file. Durable on return; after a crash or a failure the file may end with a part of it.
-     */
+    /** Appends to a file. Durable on return; after a crash or a failure the file may end with a part of the bytes. */
     public void append(Path file, byte[] content) throws IOException {
         operations.append(file, content);
         operations.force(file);
@@ -304,7 +302,7 @@ public final class SecureFiles {
         operations.force(file);
     }
 
-    /** Gives a file or directory another name in its directory, replacing a file of that name, all at once; durable after {@link #forceDirectory}. */
+    /** Atomically renames within a directory, replacing the target; durable after {@link #forceDirectory}. */
     public void rename(Path from, Path to) throws IOException {
         operations.rename(from, to);
     }

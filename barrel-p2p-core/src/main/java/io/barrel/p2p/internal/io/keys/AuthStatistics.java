@@ -44,8 +44,8 @@ public final class AuthStatistics {
     }
 
     /**
-     * Calls a listener for every handshake that is counted, on the thread that records it, which is the loop: it must not
-     * block. One that throws is logged.
+     * Calls a listener for every handshake that is counted, on the thread that records it, which is the loop: it must
+     * not block. One that throws is logged.
      */
     public void addListener(Consumer<HandshakeReport> listener) {
         listeners.add(listener);

@@ -218,8 +218,8 @@ public final class FileTrustStore implements TrustStore {
     }
 
     /**
-     * Makes room for a pin on first use, by dropping the least recently seen such pins of nodes that the roster does not list. If
-     * the store is full, one of a dead or departed member may go. A pin by succession stays: it may continue an operator's.
+     * Frees a slot for a first-use pin by dropping the least recently seen such pins of nodes not in the roster. If the
+     * store is full, one of a dead or departed member may go. A pin by succession stays: it may continue an operator's.
      *
      * @throws UncheckedIOException if they could not be removed
      */

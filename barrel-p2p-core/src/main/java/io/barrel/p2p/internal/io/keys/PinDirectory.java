@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * The trust store's directory: a file per key and the index. Not safe for use by several threads.
  *
  * <p>A new key is made durable as {@code <file>.next}; then the index gets its fingerprint, which is the commit: it is
- * replaced, or gets one more line if it is long; then the key is renamed. So after a crash a {@code .next} whose fingerprint the index has is renamed
- * and any other deleted. A pin is removed by deleting its file; the index is updated afterwards.
+ * replaced, or appended to if long; then the key is renamed. So after a crash a {@code .next} whose fingerprint the
+ * index has is renamed and any other deleted. A pin is removed by deleting its file, then its index line.
  *
  * <p>If files and index disagree for another reason, an operator changed the files, and they count: a file that the
  * index does not list, or lists with another fingerprint, is an operator's pin; a line without a file is dropped.

@@ -4,19 +4,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that the process of a peer has ended (docs/protocol.md, section 3.3). When an acknowledgement is late, it probes the
- * peer's port: a host answers a datagram to a closed port with ICMP "port unreachable", and a paused process still has its port.
+ * Detects that a peer's process has ended (docs/protocol.md, section 3.3). If an ACK is late, it probes the peer's
+ * port: a host answers a datagram to a closed port with ICMP "port unreachable", and a paused process keeps its port.
  *
- * <p>ICMP is not authenticated, and firewalls send it too, often for new flows only. So a refusal counts only on the link's own flow,
- * together with silence, and if that flow was never refused while the peer answered. A socket on that flow may lose packets of the link
- * when it closes, so a peer that is only a little late is probed from another port. Confined to the loop.
+ * <p>ICMP is unauthenticated, and firewalls send it too, often for new flows only. So a refusal counts only on the
+ * link's own flow, together with silence, and if that flow was never refused while the peer answered. A socket on that
+ * flow may lose packets of the link when it closes, so a slightly late peer is probed from another port. On the loop.
  */
 public final class ClosedPortDetector {
 
     /** An acknowledgement is late after this time, or two round trips: just before QUIC retransmits. */
     static final long LATE_MILLIS = 25;
 
-    /** How often a probe is checked, and how long a keep-alive gets for its answer unless two round trips take longer. */
+    /** How often a probe is checked, and how long a keep-alive may take unless two round trips take longer. */
     static final long ANSWER_MILLIS = 50;
 
     /** The shortest time between two probes. */

@@ -26,8 +26,8 @@ public final class DialRequest {
      * @param address the address to dial
      * @param expected who must answer; null accepts any node
      * @param replaces the id of the lost link this one replaces, 0 for none
-     * @param racing whether to start further attempts after 150 and 300 ms, so that one lost packet does not cost a second;
-     *     the first connection wins and only it authenticates
+     * @param racing whether to start further attempts after 150 and 300 ms, so that one lost packet does not cost a
+     *     second; the first connection wins and only it authenticates
      * @param timeoutMillis how long until the QUIC connection must be up; the handshake then has a timeout of its own
      */
     public DialRequest(

@@ -67,8 +67,9 @@ public interface Link {
     void send(Frame frame);
 
     /**
-     * Sends a frame on a data lane, after those sent on it before: a large frame holds up no other lane and no control frame.
-     * What was sent on a lane when the link ends, in whatever way, may be lost. As {@link #send(Frame)} otherwise.
+     * Sends a frame on a data lane, after those before it there: a large frame delays no other lane and no control
+     * frame. What was sent on a lane when the link ends, for any reason, may be lost. As {@link #send(Frame)}
+     * otherwise.
      *
      * @param lane 0 to {@link #LANES} + {@link #STREAM_LANES} - 1
      */

@@ -22,7 +22,7 @@ public interface Loop extends Executor {
     Cancellable schedule(Runnable task, long delayMillis);
 
     /**
-     * The future that an application gets, which may wait for it. A loop that runs only while a test lets time pass returns one that does so.
+     * A future the application may wait for. On a loop with virtual time, waiting for it advances the time.
      *
      * @param future completed because of this loop
      */

@@ -143,8 +143,8 @@ public final class StallDetector {
     }
 
     /**
-     * Nothing was retransmitted. What was retransmitted before makes no difference: while the peer answers, QUIC soon notices if that is
-     * lost, too.
+     * Nothing was retransmitted. What was retransmitted before makes no difference: while the peer answers, QUIC soon
+     * notices if that is lost, too.
      */
     private boolean isStalled(long now, boolean hasPending) {
         if (hasPending && !waiting) {

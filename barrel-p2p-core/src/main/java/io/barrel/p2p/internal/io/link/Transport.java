@@ -26,8 +26,8 @@ public interface Transport extends AutoCloseable {
     Loop loop();
 
     /**
-     * Dials a peer. Ends in exactly one call of {@link TransportListener#linkUp} or {@link TransportListener#dialFailed}
-     * with this request, never within this call.
+     * Dials a peer. Ends in exactly one call of {@link TransportListener#linkUp} or
+     * {@link TransportListener#dialFailed} with this request, never within this call.
      */
     void dial(DialRequest request);
 
@@ -40,8 +40,8 @@ public interface Transport extends AutoCloseable {
     void receive(Route route, ByteBuffer packet);
 
     /**
-     * Presents another certificate on every connection that begins after this call; those that are open keep theirs, and their
-     * links are {@link Link#isOutdated}. Any thread.
+     * Presents another certificate on every connection that begins after this call; those that are open keep theirs,
+     * and their links are {@link Link#isOutdated}. Any thread.
      *
      * @param key the key of the certificate
      * @param certificate no other node may use it
@@ -53,8 +53,8 @@ public interface Transport extends AutoCloseable {
     TransportStatistics statistics();
 
     /**
-     * Sends a goodbye with the reason on every link, awaits acknowledgements for at most {@code graceMillis}, then closes
-     * the socket and the loop. Any thread but the loop; returns when the socket is closed; idempotent.
+     * Sends a goodbye with the reason on every link, awaits acknowledgements for at most {@code graceMillis}, then
+     * closes the socket and the loop. Any thread but the loop; returns when the socket is closed; idempotent.
      */
     void close(CloseReason reason, long graceMillis);
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The order in which the addresses of a host are tried (RFC 8305, section 4): IPv4 and IPv6 in turn, beginning with the address
- * that answered last. Confined to the loop.
+ * The order in which the addresses of a host are tried (RFC 8305, section 4): IPv4 and IPv6 in turn, beginning with the
+ * address that answered last. Confined to the loop.
  */
 final class AddressOrder {
 

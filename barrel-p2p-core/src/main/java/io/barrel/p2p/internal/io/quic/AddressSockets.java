@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Where no such sockets can be bound, as on Windows, the first one carries everything.
  *
- * <p>The packets of a connection that this node dialled leave from the address that the kernel prefers, which changes with those of the
- * host, or, if it is to stay where it began, from the socket to which its first answer came. It can move to a socket of its own, with
- * another port. Confined to the loop.
+ * <p>The packets of a connection that this node dialled leave from the address that the kernel prefers, which changes
+ * with those of the host, or, if it is to stay where it began, from the socket to which its first answer came. It can
+ * move to a socket of its own, with another port. Confined to the loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class AddressSockets {
@@ -98,7 +98,7 @@ final class AddressSockets {
     /**
      * Starts with that socket; {@link #scan} adds others.
      *
-     * @param autoMigrate whether connections that this node dialled go on from another address when those of the host change
+     * @param autoMigrate whether connections that this node dialled migrate when the host's addresses change
      * @param hostAddresses looks up the addresses of this host; completes on any thread
      */
     AddressSockets(UdpSocket udp, boolean autoMigrate, Supplier<CompletionStage<Set<InetAddress>>> hostAddresses) {
@@ -238,8 +238,8 @@ final class AddressSockets {
     }
 
     /**
-     * Opens a socket for one connection, at any free port. It takes what comes from the peer, and nothing else: nobody dials that
-     * port.
+     * Opens a socket for one connection, at any free port. It takes what comes from the peer, and nothing else: nobody
+     * dials that port.
      *
      * @param dialled from {@link #dialled}
      * @param onPacket is given the socket whenever a packet has come to it, before the packet is read
@@ -273,7 +273,7 @@ final class AddressSockets {
     }
 
     /**
-     * From now on packets of a connection that this node dialled leave from that socket; returns the one that they left from.
+     * From now on packets of a connection that this node dialled leave from that socket; returns the previous one.
      *
      * @param dialled from {@link #dialled}, the very object
      */

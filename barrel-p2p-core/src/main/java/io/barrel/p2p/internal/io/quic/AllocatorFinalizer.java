@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Netty's allocator frees its memory in a finalizer, with a class that may not have been used until then. The class loader of an undeployed WAR
- * refuses to load it, and logs a stack trace.
+ * Netty's allocator frees its memory in a finalizer, with a class that may not have been used until then. The class
+ * loader of an undeployed WAR refuses to load it, and logs a stack trace.
  */
 final class AllocatorFinalizer {
 

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 final class Authentication extends HandshakeDriver {
 
     /**
-     * What the peer may send before it is authenticated, in bytes: many times what that takes. The codec keeps what comes
-     * out of order, as much as the windows of all streams allow.
+     * What the peer may send before it is authenticated, in bytes: many times what that takes. The codec keeps what
+     * comes out of order, as much as the windows of all streams allow.
      */
     private static final long MAX_RECEIVED = 1 << 20;
 

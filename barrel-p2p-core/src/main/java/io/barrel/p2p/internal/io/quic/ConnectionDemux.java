@@ -61,7 +61,7 @@ final class ConnectionDemux extends ChannelDuplexHandler {
         return id;
     }
 
-    /** Returns false, and does nothing, if an id in use begins with the same bytes: a peer that had to bring a token chooses its id. */
+    /** Does nothing and returns false if an id in use has the same prefix: a peer with a token chooses its id. */
     boolean add(byte[] id, InetSocketAddress remote) {
         ByteBuf view = Unpooled.wrappedBuffer(id);
         if (known.containsKey(view.getLong(0))) {

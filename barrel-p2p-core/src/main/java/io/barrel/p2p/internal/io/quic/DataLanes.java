@@ -10,8 +10,8 @@ import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data streams of a link: each end opens its own when it has something to send on them, and reads those of the other.
- * Confined to the loop.
+ * The data streams of a link: each end opens its own when it has something to send on them, and reads those of the
+ * other. Confined to the loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class DataLanes {
@@ -37,7 +37,7 @@ final class DataLanes {
         this.owner = owner;
     }
 
-    /** The peer is known to have the link: a stream that came before the link would break it. Lanes open from now on. */
+    /** The peer is known to have the link: a stream that came earlier would break it. Lanes open from now on. */
     void enable() {
         if (!enabled) {
             enabled = true;

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One dial request: resolves the host, tries its addresses, gives the first QUIC connection that is up to authentication and
- * closes the others. If another node than the wanted one is there, it goes on with the other addresses. Ends exactly once.
+ * One dial request: resolves the host, tries its addresses, gives the first QUIC connection that is up to
+ * authentication and closes the others. If the wrong node answers, it tries the other addresses. Ends exactly once.
  */
 final class Dial implements HandshakeDriver.DialHandle {
 

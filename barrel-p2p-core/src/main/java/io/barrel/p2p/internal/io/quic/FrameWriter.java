@@ -58,8 +58,8 @@ final class FrameWriter {
      * A writer to a stream that is not open yet.
      *
      * @param afterRead runs what sends frames, on the loop
-     * @param extraCapacity extra capacity in bytes of a buffer that starts with a large frame, so that it need not grow for
-     * later ones
+     * @param extraCapacity extra capacity in bytes of a buffer that starts with a large frame, so that it need not grow
+     *     for later ones
      * @param onWritten run when a write has completed
      * @param onFailure run when a write failed
      */

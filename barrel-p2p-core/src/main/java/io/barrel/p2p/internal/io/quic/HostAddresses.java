@@ -14,8 +14,8 @@ import java.util.Set;
 final class HostAddresses {
 
     /**
-     * Every address of 127.0.0.0/8 reaches a Linux host, but its interface only names 127.0.0.1. Distributions give the host's own
-     * name one of these: Debian and its derivatives the first, SUSE the second.
+     * Every address of 127.0.0.0/8 reaches a Linux host, but its interface only names 127.0.0.1. Distributions give the
+     * host's own name one of these: Debian and its derivatives the first, SUSE the second.
      */
     private static final List<InetAddress> HOSTNAME_LOOPBACKS =
             List.of(address(new byte[] {127, 0, 1, 1}), address(new byte[] {127, 0, 0, 2}));
@@ -23,8 +23,8 @@ final class HostAddresses {
     private HostAddresses() {}
 
     /**
-     * The addresses of all interfaces that are up. Without link-local ones: a host has one for each interface, and what comes to
-     * it is answered from it anyway. Takes milliseconds where there are many interfaces.
+     * The addresses of all interfaces that are up. Without link-local ones: a host has one for each interface, and what
+     * comes to it is answered from it anyway. Takes milliseconds where there are many interfaces.
      *
      * @throws UncheckedIOException if they cannot be listed
      */

@@ -62,7 +62,7 @@ final class HostResolver implements AutoCloseable {
         return lookUp(host, () -> routable(List.of(names.addresses(host))));
     }
 
-    /** Without those to which this host has no route, as it has none to IPv6 addresses on many networks; all if it has none at all. */
+    /** Without those to which this host has no route, as is common for IPv6; all if it has none at all. */
     private static List<InetAddress> routable(List<InetAddress> found) {
         List<InetAddress> routable = found.size() == 1
                 ? found

@@ -40,10 +40,10 @@ final class LinkCodec {
     }
 
     /**
-     * The message of these bytes; their position and limit stay as they are. A reason this version does not know becomes
-     * {@link CloseReason#NONE}.
+     * The message of these bytes; their position and limit stay as they are. A reason this version does not know
+     * becomes {@link CloseReason#NONE}.
      *
-     * @return empty for a kind of message this version does not know, to be counted and ignored: newer peers may send it
+     * @return empty for a message kind this version does not know, to be counted and ignored: newer peers may send it
      * @throws MalformedInputException if the bytes are not a message or too many
      */
     static Optional<LinkMessage> decode(ByteBuffer payload) {

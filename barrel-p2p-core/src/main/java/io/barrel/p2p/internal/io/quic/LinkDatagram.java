@@ -26,7 +26,7 @@ record LinkDatagram(int kind, long number, long deliveredBytes) {
 
     private static final int PROBE_BYTES = 1 + Long.BYTES;
 
-    /** Makes a packet with a probe larger than a pure acknowledgement, so that {@link InboundPeerAddress} recognizes it. */
+    /** Makes a probe's packet larger than a pure acknowledgement, so that {@link InboundPeerAddress} recognizes it. */
     private static final int PADDING = 46;
 
     private static final int RESPONSE_BYTES = PROBE_BYTES + Long.BYTES;

@@ -13,8 +13,8 @@ import java.net.PortUnreachableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A probe with the addresses and ports of a link, which a firewall cannot tell from the link. Its connected socket gets the ICMP errors of
- * that flow, and also the peer's packets, which it passes to the link's socket. Confined to the loop.
+ * A probe with the addresses and ports of a link, which a firewall cannot tell from the link. Its connected socket gets
+ * the ICMP errors of that flow, and also the peer's packets, which it passes to the link's socket. On the loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a probe that fails is not refused
 final class LinkFlowProbe extends ChannelInboundHandlerAdapter implements ClosedPortDetector.Probe {

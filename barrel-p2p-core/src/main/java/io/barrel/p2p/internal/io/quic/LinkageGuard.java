@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * who can send a packet causes such work, so only a {@link LinkageError} stops the node: no input causes one while
  * the class path is intact.
  *
- * <p>On the loop, whose thread has {@link io.barrel.p2p.internal.io.link.TransportConfig#failed} as its handler of uncaught exceptions.
+ * <p>On the loop, whose thread has {@link io.barrel.p2p.internal.io.link.TransportConfig#failed} for uncaught errors.
  */
 final class LinkageGuard {
 

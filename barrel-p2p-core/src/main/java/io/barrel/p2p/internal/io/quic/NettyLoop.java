@@ -37,7 +37,7 @@ final class NettyLoop implements Loop {
         });
     }
 
-    /** The processor time of its thread; 0 before its first task, after its end, and if the JVM does not measure it. Any thread. */
+    /** Its thread's CPU time; 0 before its first task, after its end, or if the JVM does not measure it. Any thread. */
     long cpuNanos() {
         long id = thread;
         return id > 0 && THREADS.isThreadCpuTimeSupported() ? Math.max(0, THREADS.getThreadCpuTime(id)) : 0;

@@ -45,8 +45,8 @@ record PathMtu(int maxSize) {
     }
 
     /**
-     * The size for paths from an address. Where packets may be fragmented there is no probe beyond loopback: one that was
-     * fragmented on the way would look as if the path carried its size.
+     * The size for paths from an address. Where packets may be fragmented there is no probe beyond loopback: one that
+     * was fragmented on the way would look as if the path carried its size.
      */
     static PathMtu of(InetAddress bound, boolean dontFragment) {
         if (bound.isLoopbackAddress()) {

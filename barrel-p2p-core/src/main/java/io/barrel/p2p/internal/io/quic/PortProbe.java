@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A short-lived UDP socket that is connected to a peer's port. The kernel reports ICMP errors only to connected sockets, with their
- * next read or write. Confined to the loop.
+ * A short-lived UDP socket that is connected to a peer's port. The kernel reports ICMP errors only to connected
+ * sockets, with their next read or write. Confined to the loop.
  */
 final class PortProbe implements ClosedPortDetector.Probe {
 

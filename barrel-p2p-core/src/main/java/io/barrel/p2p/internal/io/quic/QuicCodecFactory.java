@@ -16,9 +16,9 @@ final class QuicCodecFactory {
     private static final long STREAM_WINDOW = 2 << 20;
 
     /**
-     * More than a connection ever transfers, because the windows of its streams limit what waits. The codec raises the limit of a connection late, in
-     * steps of 48 KiB at first, and does not always repeat the new limit if it is lost. Then the other end can send nothing more
-     * (github.com/cloudflare/quiche/pull/2354 and 2356).
+     * More than a connection ever transfers, because the windows of its streams limit what waits. The codec raises the
+     * limit of a connection late, in steps of 48 KiB at first, and does not always repeat the new limit if it is lost.
+     * Then the other end can send nothing more (github.com/cloudflare/quiche/pull/2354 and 2356).
      */
     private static final long CONNECTION_WINDOW = 1L << 50;
 

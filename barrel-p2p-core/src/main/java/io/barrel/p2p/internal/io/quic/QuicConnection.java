@@ -36,7 +36,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     static final String CONTROL_TAG = "barrel_p2p:control";
     static final String DATA_TAG = "barrel_p2p:data";
 
-    /** The transport error that stands for an application's close during the QUIC handshake (RFC 9000, section 20.1). */
+    /** The transport error for an application's close during the QUIC handshake (RFC 9000, section 20.1). */
     private static final int APPLICATION_ERROR = 0x0c;
 
     /** The codec keeps refused streams in memory, and no correct peer opens so many. */
@@ -142,8 +142,8 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Opens a probe of the port on which the peer listens; null if packets do not go there directly. Another port than the advertised
-     * one belongs to a NAT, which may close it while the peer runs.
+     * Opens a probe of the port on which the peer listens; null if packets do not go there directly. Another port than
+     * the advertised one belongs to a NAT, which may close it while the peer runs.
      */
     ClosedPortDetector.@Nullable Probe openProbe(boolean onLinkFlow) {
         boolean listens =
@@ -325,9 +325,9 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The QUIC handshake allows no close by an application (RFC 9000, section 10.2.3). Nor does the codec send one if a probe
-     * timeout fires in its midst, before a dialler's handshake is confirmed: it sends acknowledgements without end instead. So a
-     * keep-alive first fires a timeout that is overdue, and the limit ends a close in which one still fires.
+     * The QUIC handshake allows no close by an application (RFC 9000, section 10.2.3). Nor does the codec send one if a
+     * probe timeout fires in its midst, before a dialler's handshake is confirmed: it sends acknowledgements endlessly
+     * instead. So a keep-alive first fires an overdue timeout, and the limit ends a close in which one still fires.
      */
     private void closeChannel(CloseReason closeReason) {
         connections.afterRead().flush();

@@ -94,8 +94,8 @@ final class QuicTransport implements TransportProvider.Bound {
     /**
      * Binds the socket.
      *
-     * @throws NodeStartException if the address cannot be bound, or this platform has no native QUIC library; nothing stays
-     *     open
+     * @throws NodeStartException if the address cannot be bound, or this platform has no native QUIC library; nothing
+     *     stays open
      */
     static QuicTransport bind(TransportConfig config) {
         return bind(config, InetAddress::getAllByName);

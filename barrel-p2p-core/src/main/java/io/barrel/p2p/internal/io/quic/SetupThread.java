@@ -6,8 +6,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Calls Netty on a thread that ends with the call. Netty leaves thread-local values on each thread that sets up a channel or a TLS context, and on a thread of a servlet
- * container they would pin the application's class loader. Removing them afterwards would also remove those of the application's own use of Netty.
+ * Calls Netty on a thread that ends with the call. Netty leaves thread-local values on each thread that sets up a
+ * channel or a TLS context, and on a thread of a servlet container they would pin the application's class loader.
+ * Removing them afterwards would also remove those of the application's own use of Netty.
  */
 final class SetupThread {
 

@@ -5,11 +5,11 @@ import io.netty.incubator.codec.quic.QuicResetTokenGenerator;
 import java.nio.ByteBuffer;
 
 /**
- * Gives an accepted connection one random id and no spare ones, which keeps a codec without the fix of CVE-2026-11941 from the faulty
- * code: that runs when the peer has retired an id, and quiche refuses to retire the last one. No node uses a spare id, and dialled
- * connections have none anyway.
+ * Gives an accepted connection one random id and no spare ones, which keeps a codec without the fix of CVE-2026-11941
+ * from the faulty code: that runs when the peer has retired an id, and quiche refuses to retire the last one. No node
+ * uses a spare id, and dialled connections have none anyway.
  *
- * <p>The codec has no setting for this. It asks for a spare id after each packet, and gets the connection's own, which quiche refuses.
+ * <p>The codec cannot turn this off. It asks for a spare id per packet and gets the current one, which quiche refuses.
  */
 final class SingleConnectionId implements QuicConnectionIdGenerator, QuicResetTokenGenerator {
 

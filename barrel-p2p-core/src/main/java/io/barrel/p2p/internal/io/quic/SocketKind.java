@@ -101,8 +101,8 @@ enum SocketKind {
     }
 
     /**
-     * A loop with one thread. It has no group around it, except with Netty 4.1: the end of a group starts the thread of Netty's
-     * {@code GlobalEventExecutor}, which outlives the node by a second.
+     * A loop with one thread. It has no group around it, except with Netty 4.1: the end of a group starts the thread of
+     * Netty's {@code GlobalEventExecutor}, which outlives the node by a second.
      */
     abstract EventLoopGroup loop(ThreadFactory threads);
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The TLS contexts of a transport: mutual TLS, without early data. Any well-formed certificate is accepted: a peer is
  * identified only by the authentication that follows, which is bound to both certificates. Any thread.
  *
- * <p>A connection keeps the certificate it began with. The native half of a context that is no longer used is freed by the
- * codec when the last of its connections has ended and its Java object was finalized; there is no other way to free it.
+ * <p>A connection keeps the certificate it began with. The native half of an unused context is freed by the codec when
+ * the last of its connections has ended and its Java object was finalized; there is no other way to free it.
  */
 final class TlsContexts {
 
@@ -56,8 +56,8 @@ final class TlsContexts {
     }
 
     /**
-     * Lets the contexts be finalized. Until then their native halves pin the class loader, and with it every static field that may lead
-     * back to this object.
+     * Lets the contexts be finalized. Until then their native halves pin the class loader, and with it every static
+     * field that may lead back to this object.
      */
     void close() {
         contexts = null;

@@ -76,7 +76,7 @@ record UdpSocket(
     /**
      * Binds a port that this node has already; the channel is not read yet. To be called on the loop.
      *
-     * @param holders the sockets that have the port; they share it only during this call, so that another process finds it taken
+     * @param holders the port's sockets; they share it only during this call, so that another process finds it taken
      * @throws IOException if that is not possible; nothing stays open
      */
     Channel bindShared(InetSocketAddress at, Collection<Channel> holders) throws IOException {

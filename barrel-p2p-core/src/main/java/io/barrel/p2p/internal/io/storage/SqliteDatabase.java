@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class SqliteDatabase implements AutoCloseable {
 
     /**
-     * Loaded by name, because nodes without jobs, reminders and maps do not need it. The driver's class is not used: it registers itself with
-     * {@code DriverManager}, which would pin the class loader of a web application.
+     * Loaded by name, because nodes without jobs, reminders and maps do not need it. The driver's class is not used: it
+     * registers itself with {@code DriverManager}, which would pin the class loader of a web application.
      */
     private static final String CONNECTION = "org.sqlite.jdbc4.JDBC4Connection";
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads SQLite before a file is opened, so that a fault of the library is never taken for a fault of the file. Its
- * classes are found by name, because nodes without jobs, reminders and maps do not need them. Safe for use by any thread.
+ * classes are found by name, because nodes without jobs, reminders and maps do not need them. Any thread.
  */
 final class SqliteLibrary {
 

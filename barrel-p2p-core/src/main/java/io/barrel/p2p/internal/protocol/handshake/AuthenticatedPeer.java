@@ -13,7 +13,7 @@ import io.barrel.p2p.wire.NodeId;
  * @param session how it described itself
  * @param localSession how this node described itself to it
  * @param assurance how it proved who it is
- * @param linkId first eight bytes (big-endian) of SHA-256(client nonce ‖ server nonce) of the COOKIE messages, 1 if that is 0
+ * @param linkId first 8 bytes (big-endian) of SHA-256(client nonce ‖ server nonce) of the COOKIE messages, 1 for 0
  */
 public record AuthenticatedPeer(
         NodeId node, PublicKey publicKey, Session session, Session localSession, Assurance assurance, long linkId) {}

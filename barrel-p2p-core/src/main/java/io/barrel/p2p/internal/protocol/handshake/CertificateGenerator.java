@@ -36,8 +36,8 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  * Generates the self-signed certificate of a node. A separate class, so that a node that has one need not load these
  * classes.
  *
- * <p>It uses the ASN.1 classes of {@code bcprov} rather than the builder of {@code bcpkix}: the two jars work together only in the same version, and
- * an application may bring another version of one of them.
+ * <p>It uses the ASN.1 classes of {@code bcprov} rather than the builder of {@code bcpkix}: the two jars work together
+ * only in the same version, and an application may bring another version of one of them.
  */
 public final class CertificateGenerator {
 

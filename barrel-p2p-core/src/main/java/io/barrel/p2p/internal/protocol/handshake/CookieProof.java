@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a handshake in which both ends prove that they know the cookie. While the cookie of a cluster changes there
- * are several: the client chooses the one to prove, and the server accepts any that it knows.
+ * The part of a handshake in which both ends prove that they know the cookie. While the cookie of a cluster changes
+ * there are several: the client chooses the one to prove, and the server accepts any that it knows.
  */
 final class CookieProof {
 

@@ -19,8 +19,8 @@ public interface Handshake {
     void start(long wallClockMillis);
 
     /**
-     * Takes one input. Outputs are handed to the consumer given at creation before this call returns. After
-     * {@link HandshakeOutput.Established}, {@link HandshakeOutput.Failed} or {@link HandshakeOutput.CookieRefused} every further input is ignored.
+     * Takes one input. Outputs go to the consumer before this returns. After {@link HandshakeOutput.Established},
+     * {@link HandshakeOutput.Failed} or {@link HandshakeOutput.CookieRefused} input is ignored.
      *
      * @param wallClockMillis the wall clock now, milliseconds since 1970
      */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One {@link Handshake}. Outputs may be answered from within the consumer: each is emitted after the state moved on. */
+/** One {@link Handshake}. Outputs may be answered within the consumer: each is emitted after the state moved on. */
 final class HandshakeMachine implements Handshake {
 
     /*
@@ -33,8 +33,8 @@ final class HandshakeMachine implements Handshake {
      * auth.cookie-only-nodes. It then sends OK, COOKIE where it would have sent CHALLENGE, and expects the same of the
      * peer. When each end sends its second message:
      *
-     *   - CHALLENGE goes out with HELLO if it is already certain that this end will not waive: authentication is on, and
-     *     it lists nobody, or it dialled a name it does not list. Otherwise it waits for the peer's HELLO;
+     *   - CHALLENGE goes out with HELLO if it is already certain that this end will not waive: authentication is on,
+     *     and it lists nobody, or it dialled a name it does not list. Otherwise it waits for the peer's HELLO;
      *   - a waiving end sends OK, COOKIE when the peer's HELLO arrives, with one exception: a server with
      *     auth.enabled=false waits for the client's OK, so that a client with authentication on is notified
      *     auth_mode_mismatch instead of finding an unexpected OK.

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param expected who was dialled by name; null when any node may answer, or for a server
  * @param replaces the id of the link that is replaced, 0 for none
  * @param localCertificate DER of the certificate this end presented; null if unknown, which fails the handshake
- * @param peerCertificate DER of the certificate the peer presented; null if it presented none, which fails the handshake
+ * @param peerCertificate DER of the peer's certificate; null if it presented none, which fails the handshake
  * @param peerAddress the peer's observed address, which is reported to it; null if other nodes or a relay are in
  * between
- * @param refusedCookies those that the peer refused when it was dialled a moment ago; see {@link HandshakeOutput.CookieRefused}
+ * @param refusedCookies those that the peer refused in the preceding dials; see {@link HandshakeOutput.CookieRefused}
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over once, never compared
 public record HandshakeParameters(

@@ -128,7 +128,7 @@ final class EdgeRequests {
         }
     }
 
-    /** When the wait of a passive peer ends that may then be promoted; {@link Long#MAX_VALUE} if that would change nothing. */
+    /** When the backoff of a promotable passive peer ends; {@link Long#MAX_VALUE} if that would change nothing. */
     long nextPromotion() {
         return canPromote() ? views.passive().nextUsable(active.isEmpty()) : Long.MAX_VALUE;
     }

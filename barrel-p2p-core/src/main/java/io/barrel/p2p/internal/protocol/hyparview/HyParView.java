@@ -22,8 +22,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The membership machine of one node: HyParView (Leitão, Pereira, Rodrigues, DSN 2007) with edges that both sides agree
- * on. It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to
- * be
+ * on. It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
  * done to the consumer given at construction, before it returns.
  *
  * <p>After every call: the active view holds at most {@code activeSize} peers, the passive view at most
@@ -225,8 +224,8 @@ public final class HyParView {
     }
 
     /**
-     * Joins that overlap start too few walks, and may leave a node with one neighbour until the first shuffle. In a large
-     * cluster, too many nodes would dial each new member.
+     * Joins that overlap start too few walks, and may leave a node with one neighbour until the first shuffle. In a
+     * large cluster, too many nodes would dial each new member.
      */
     private void onMemberAlive(Peer peer, int members, long now) {
         if (running && !views.active().isFull() && members <= context.config().passiveSize()) {

@@ -121,8 +121,7 @@ public final class MembershipCodec {
     /**
      * Decodes a message; position and limit of the buffer stay as they are.
      *
-     * @return empty for a kind of message this version does not know, to be counted and ignored: newer peers may send
-     *     it
+     * @return empty for a message kind this version does not know, to be counted and ignored: newer peers may send it
      * @throws MalformedInputException if the bytes are not a message or a bound is exceeded
      */
     public static Optional<MembershipMessage> decode(ByteBuffer payload) {

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The messages of Plumtree as bytes: {@code edge:8}, {@code headerLength:2}, the header ({@code gossip.proto}), then the
- * payload of a broadcast, which is copied once. Stateless; any thread. What {@link #decode} returns keeps every bound
- * below; the machine decides whether it is valid.
+ * The messages of Plumtree as bytes: {@code edge:8}, {@code headerLength:2}, the header ({@code gossip.proto}), then
+ * the payload of a broadcast, which is copied once. Stateless; any thread. What {@link #decode} returns keeps every
+ * bound below; the machine decides whether it is valid.
  */
 public final class GossipCodec {
 
@@ -91,7 +91,7 @@ public final class GossipCodec {
     /**
      * Decodes a frame; position and limit of the buffer stay as they are, and the frame does not share its memory.
      *
-     * @return empty for a kind of message this version does not know, to be counted and ignored: newer peers may send it
+     * @return empty for a message kind this version does not know, to be counted and ignored: newer peers may send it
      * @throws MalformedInputException if the bytes are not a frame or a bound is exceeded
      */
     public static Optional<GossipFrame> decode(ByteBuffer bytes) {

@@ -34,8 +34,8 @@ public sealed interface GossipInput {
     record HandOver(NodeId peer, String topic, boolean local) implements GossipInput {}
 
     /**
-     * A message of a peer. If the peer is not a neighbour, a {@link GossipMessage.Push} is delivered and forwarded and an
-     * announcement is noted, but the tree does not change.
+     * A message of a peer. If the peer is not a neighbour, a {@link GossipMessage.Push} is delivered and forwarded and
+     * an announcement is noted, but the tree does not change.
      */
     record Received(NodeId from, GossipMessage message) implements GossipInput {}
 

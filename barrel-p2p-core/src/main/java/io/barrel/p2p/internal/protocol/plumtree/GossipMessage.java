@@ -42,7 +42,7 @@ public sealed interface GossipMessage {
         }
     }
 
-    /** Makes the edge eager and asks for these broadcasts, at most {@link #MAX_IDS}; the list is empty to change the edge only. */
+    /** Makes the edge eager and asks for these broadcasts, at most {@link #MAX_IDS}; none to change the edge only. */
     record Graft(List<MessageId> ids) implements GossipMessage {
 
         /** Copies the list. */

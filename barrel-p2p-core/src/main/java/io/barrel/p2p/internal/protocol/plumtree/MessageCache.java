@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Broadcasts kept for nodes that ask for them; bounded by age, bytes and number. */
 final class MessageCache {
 
-    /** The memory that a broadcast takes in addition to its payload, in bytes, roughly: its entry, id, topic and buffer. */
+    /** The memory that a broadcast takes besides its payload, in bytes, roughly: its entry, id, topic and buffer. */
     static final int OVERHEAD = 384;
 
     /** How often one broadcast is sent to the same peer on request: an answer may be lost, but not every time. */
@@ -60,8 +60,8 @@ final class MessageCache {
         }
 
         /**
-         * Whether the peer may be sent the broadcast once more; if so, it is counted. Otherwise it could ask for the same
-         * one forever.
+         * Whether the peer may be sent the broadcast once more; if so, it is counted. Otherwise it could ask for the
+         * same one forever.
          */
         boolean tryResend(NodeId peer) {
             return Collections.frequency(sentTo, peer) < MAX_RESENDS && sentTo.add(peer);

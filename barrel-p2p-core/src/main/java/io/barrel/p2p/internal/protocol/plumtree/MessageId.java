@@ -1,8 +1,8 @@
 package io.barrel.p2p.internal.protocol.plumtree;
 
 /**
- * Identifies a broadcast: 128 random bits, so that identical payloads stay two broadcasts. Comparable, so that a hash map
- * stays fast even if a hostile node chooses ids with the same hash.
+ * Identifies a broadcast: 128 random bits, so that identical payloads stay two broadcasts. Comparable, so that a hash
+ * map stays fast even if a hostile node chooses ids with the same hash.
  *
  * @param high the upper 64 bits
  * @param low the lower 64 bits

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Broadcasts that were announced and have not arrived, and the nodes that announced them, in that order. When there are too
- * many, the node that announced most loses its oldest: so a peer that announces broadcasts that do not exist takes no
- * capacity from others.
+ * Broadcasts that were announced and have not arrived, and the nodes that announced them, in that order. When there are
+ * too many, the node that announced most loses its oldest: so a peer that announces broadcasts that do not exist takes
+ * no capacity from others.
  */
 final class MissingMessages {
 

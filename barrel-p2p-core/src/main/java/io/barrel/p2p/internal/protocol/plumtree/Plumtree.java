@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The broadcast machine of one node: Plumtree (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007).
- * Broadcasts are sent in full over the eager edges, which become a tree, and announced over the lazy ones, which repair it.
- * It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
- * done to
- * the consumer given at construction, before it returns.
+ * Broadcasts are sent in full over the eager edges, which become a tree, and announced over the lazy ones, which repair
+ * it. It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
+ * done to the consumer given at construction, before it returns.
  *
- * <p>A broadcast is delivered at most once while {@link SeenIds} remembers it. At rest nothing is sent and, once the last one is
- * forgotten, no timer is set. The same inputs and the same random numbers give the same outputs.
+ * <p>A broadcast is delivered at most once while {@link SeenIds} remembers it. At rest nothing is sent and, once the
+ * last one is forgotten, no timer is set. The same inputs and the same random numbers give the same outputs.
  *
  * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */
@@ -44,8 +43,8 @@ public final class Plumtree {
     static final long REANNOUNCE_MILLIS = 10_000;
 
     /**
-     * Broadcasts of the last so many milliseconds are handed over. Peers that got the id of an older one have asked for it
-     * by now.
+     * Broadcasts of the last so many milliseconds are handed over. Peers that got the id of an older one have asked for
+     * it by now.
      */
     static final long HANDED_OVER_MILLIS = 1_000;
 
@@ -74,8 +73,8 @@ public final class Plumtree {
      *
      * @param self this node
      * @param config the parameters
-     * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use it
-     *     first
+     * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use
+     *     it first
      * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
      * @param capable whether a peer has the {@link #CAPABILITY}
      * @param effects through which it acts
@@ -269,8 +268,8 @@ public final class Plumtree {
     }
 
     /**
-     * Announcements are delayed, so one may come after the broadcast itself. A shorter path can show then too, not only in
-     * the order of the paper. The round of the copy that came from the parent was one less than what is passed on.
+     * Announcements are delayed, so one may come after the broadcast itself. A shorter path can show then too, not only
+     * in the order of the paper. The round of the copy that came from the parent was one less than what is passed on.
      */
     private void optimize(NodeId from, Announcement announcement, long now) {
         MessageCache.CachedPush cached = cache.get(announcement.id());

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The ids of delivered broadcasts, oldest first. They are remembered for longer than the payloads, because a copy may come
- * late, over a link that was interrupted.
+ * The ids of delivered broadcasts, oldest first. They are remembered for longer than the payloads, because a copy may
+ * come late, over a link that was interrupted.
  */
 final class SeenIds {
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Frames of relays as bytes: {@code headerLength:2}, the header ({@code relay.proto}), then the packet, if there is one.
- * Stateless; any thread. What {@link #decode} returns keeps every bound.
+ * Frames of relays as bytes: {@code headerLength:2}, the header ({@code relay.proto}), then the packet, if there is
+ * one. Stateless; any thread. What {@link #decode} returns keeps every bound.
  */
 public final class RelayCodec {
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The members that may have missed removals because they were marked dead. One that has left in order is none of them: it
- * records its downtime. Times are in milliseconds since 1970. On the loop.
+ * The members that may have missed removals because they were marked dead. One that has left in order is none of them:
+ * it records its downtime. Times are in milliseconds since 1970. On the loop.
  */
 public final class AbsentMembers {
 
@@ -43,7 +43,7 @@ public final class AbsentMembers {
         update(member, now + AntiEntropy.MAX_SESSION_MILLIS, true);
     }
 
-    /** The roster has dropped a dead member, which may still run beyond a network partition. It counts until that time. */
+    /** The roster has dropped a dead member, which may still run beyond a network partition. It counts until then. */
     public void onUnlisted(NodeId member, long until) {
         update(member, until, false);
     }

@@ -33,7 +33,7 @@ public final class BroadcastCoalescer {
         EVICTIONS(200, UNLIMITED),
         /** Entries of an {@link OwnedState}: only the last write to a key is sent, after all that preceded it. */
         OWNED(UNLIMITED, MAX_BYTES),
-        /** What a batch of commands has written: every write is sent, because each may cause an event on other nodes. */
+        /** What a batch of commands wrote: every write is sent, because each may cause an event on other nodes. */
         COMMANDS(UNLIMITED, MAX_BYTES);
 
         private final int maxEntries;

@@ -14,8 +14,8 @@ public enum ContactSearchResult {
     /** A contact has refused this node or was refused by it, so another node runs. */
     REFUSED,
     /**
-     * This node has neighbours, but at least as many contacts have refused it as it knows live members, itself included. The
-     * cluster is probably on their side.
+     * This node has neighbours, but at least as many contacts have refused it as it knows live members, itself
+     * included. The cluster is probably on their side.
      */
     OUTNUMBERED
 }

@@ -19,7 +19,7 @@ enum CopyStatus {
     /** It has refused entries for lack of capacity, and has had none since. */
     FULL;
 
-    /** Each event has the state that it leads to, and then the states that it leads from. It leaves the others alone. */
+    /** Each event has the state that it leads to, then the states that it leads from. It leaves the others alone. */
     enum Event {
         /** Only the shared store may have more. */
         NEEDS_STORE(LOADING, COPYING, SYNCHRONIZED),

@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Merkle-style tree of the entries of a replica, over the hashes of their keys. A node has 16 children, and an inner
- * node holds
- * the sum of the hashes below it. So a digest does not depend on the order in which entries were added or on where the
- * tree has split, and two trees can be compared at any prefix. The tree is also the only index of the entries. A leaf
- * is a sorted array of exactly the needed length, so the tree takes about 12 bytes for each entry.
+ * node holds the sum of the hashes below it. So a digest does not depend on the order in which entries were added or on
+ * where the tree has split, and two trees can be compared at any prefix. The tree is also the only index of the
+ * entries. A leaf is a sorted array of exactly the needed length, so the tree takes about 12 bytes for each entry.
  *
  * <p>Not thread-safe. A walk may or may not see changes that are made meanwhile.
  */

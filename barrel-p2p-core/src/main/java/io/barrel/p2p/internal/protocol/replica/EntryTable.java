@@ -171,7 +171,7 @@ class EntryTable {
         return false;
     }
 
-    /** Whether it uses heap that another replica may need at any time, so that a sweep may become urgent without an input. */
+    /** Whether it uses heap that another replica may need at any time, so a sweep may become urgent without input. */
     boolean isBorrowing() {
         return false;
     }

@@ -143,8 +143,8 @@ final class FutureEntries {
     }
 
     /**
-     * Writes them in their order, as of when they were found or, if later, written. If other nodes had an entry too, their version of its key
-     * stays, unless a clear before it was just written.
+     * Writes them in their order, as of when they were found or, if later, written. If other nodes had an entry too,
+     * their version of its key stays, unless a clear before it was just written.
      */
     private void redate() {
         long start = HybridClock.timestamp(Math.min(foundAt, ports.wallMillis().getAsLong()));

@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A map that every node holds and may write. Of two writes of the same key the later one wins, by the
  * {@linkplain HybridClock hybrid clocks} of the writers, or by their names if the timestamps are equal. An entry of
- * another
- * node whose timestamp is more than {@link ReplicaConfig#maxClockSkew} ahead is refused, before it can advance the
- * clock of
- * this node.
+ * another node whose timestamp is more than {@link ReplicaConfig#maxClockSkew} ahead is refused, before it can advance
+ * the clock of this node.
  *
  * <p>A removed key leaves a tombstone, so that a node that missed the removal does not bring the key back. It expires,
  * or is archived if the map is durable, after {@link ReplicaPolicy#activeMillis}, or later on request
@@ -134,8 +132,7 @@ public final class LwwMap {
     }
 
     /**
-     * Gives new timestamps to entries that were written while clocks were ahead, because other nodes would refuse
-     * them.
+     * Gives new timestamps to entries that were written while clocks were ahead, because other nodes would refuse them.
      * Entries of this node get the current time, in the order in which they were written. Entries of others become the
      * oldest of all, in the same order: if those nodes are alive, they write them again. Must be called when the clock
      * is right.

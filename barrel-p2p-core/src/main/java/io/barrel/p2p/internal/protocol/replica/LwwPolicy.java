@@ -9,8 +9,7 @@ import java.util.Optional;
 
 /**
  * Which entries of other nodes an {@link LwwMap} accepts. Their timestamps advance the clock of this node, unless they
- * are
- * too far ahead.
+ * are too far ahead.
  */
 final class LwwPolicy implements ReplicaPolicy {
 

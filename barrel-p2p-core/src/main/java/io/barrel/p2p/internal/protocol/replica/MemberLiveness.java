@@ -7,9 +7,9 @@ package io.barrel.p2p.internal.protocol.replica;
  * @param present whether it is alive or only suspected
  * @param suspected whether another node could not reach it and it has not refuted the suspicion yet
  * @param left whether it has left the cluster gracefully
- * @param ended whether it is dead and its port is closed, so that its process has ended unless a firewall rejects packets to it
- * @param goneSince when it left or was marked dead, in milliseconds since 1970; {@link Long#MAX_VALUE} if it is present, or if its
- *     entries must be kept for a member of an earlier release
+ * @param ended whether it is dead and its port is closed, so its process has ended unless a firewall rejects packets
+ * @param goneSince when it left or was marked dead, in milliseconds since 1970; {@link Long#MAX_VALUE} if it is
+ *     present, or if its entries must be kept for a member of an earlier release
  */
 public record MemberLiveness(
         long incarnation, boolean present, boolean suspected, boolean left, boolean ended, long goneSince) {

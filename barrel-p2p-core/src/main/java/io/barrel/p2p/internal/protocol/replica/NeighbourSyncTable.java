@@ -100,8 +100,8 @@ final class NeighbourSyncTable {
     }
 
     /**
-     * Over how many hops entries may still reach this node: from a synchronized node, or from one that its neighbour has
-     * not synced with. Without such a node the distances of all count up to {@link ReplicaSummary#FAR}.
+     * Over how many hops entries may still reach this node: from a synchronized node, or from one that its neighbour
+     * has not synced with. Without such a node the distances of all count up to {@link ReplicaSummary#FAR}.
      */
     int distance() {
         int nearest = ReplicaSummary.FAR;

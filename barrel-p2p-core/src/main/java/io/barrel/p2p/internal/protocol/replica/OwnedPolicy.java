@@ -90,7 +90,7 @@ final class OwnedPolicy implements ReplicaPolicy {
         return isAbandoned(owned, now) || incarnations.hasEnded(owned.owner(), owned.incarnation());
     }
 
-    /** A claim stays until every clock has passed its terms, so a node that never sees it still makes greater fencing tokens. */
+    /** A claim stays until every clock has passed its terms, so even a node that misses it issues greater fences. */
     private boolean isAbandoned(OwnedEntry entry, long now) {
         MemberLiveness owner = incarnations.liveness(entry.owner());
         return owner != null

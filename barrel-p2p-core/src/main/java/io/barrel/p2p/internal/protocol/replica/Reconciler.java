@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a durable replica is reconciled with the {@link SharedStore}, and takes each {@link Reconciliation} through
- * its steps: checkpoint, digests, the rows and repairs of each page, and a new checkpoint. One request is in flight at a time.
- * On the loop.
+ * Decides when a durable replica is reconciled with the {@link SharedStore}, and takes each {@link Reconciliation}
+ * through its steps: checkpoint, digests, the rows and repairs of each page, and a new checkpoint. One request is in
+ * flight at a time. On the loop.
  */
 final class Reconciler {
 

@@ -29,8 +29,8 @@ final class Reconciliation {
     private final @Nullable StoreCheckpoint last;
 
     /**
-     * While the clocks differ, nothing is deleted or set aside and no checkpoint is written: one clock is wrong, and what has
-     * expired depends on it.
+     * While the clocks differ, nothing is deleted or set aside and no checkpoint is written: one clock is wrong, and
+     * what has expired depends on it.
      */
     private final long clockSkewMillis;
 
@@ -42,7 +42,7 @@ final class Reconciliation {
 
     private final boolean storeIsForeign;
 
-    /** Rows that clear a map and are older than the horizon. They are deleted last, when they have ended all they can. */
+    /** Rows that clear a map and are older than the horizon. Deleted last, when they have ended all they can. */
     private final List<SharedRow> droppedClears = new ArrayList<>();
 
     private final List<ReplicaEntry> inDoubt = new ArrayList<>();
@@ -73,7 +73,7 @@ final class Reconciliation {
         this.copyIsStale = checkpoint != null && history.isStaleRelativeTo(checkpoint.copy());
     }
 
-    /** The last checkpoint if it is less than that old, and its node is there to pass on what it has read; otherwise null. */
+    /** The last checkpoint if it is below that age, and its node can pass on what it has read; otherwise null. */
     @Nullable
     StoreCheckpoint checkpointWithin(long millis, Predicate<NodeId> isAlive) {
         boolean recent =

@@ -184,8 +184,7 @@ public final class ReplicaCodec {
     /**
      * Decodes a message; position and limit of the buffer stay as they are.
      *
-     * @return empty for a kind of message this version does not know, to be counted and ignored: newer peers may send
-     *     it
+     * @return empty for a message kind this version does not know, to be counted and ignored: newer peers may send it
      * @throws MalformedInputException if the bytes are not a message or a bound is exceeded
      */
     public static Optional<ReplicaFrame> decode(ByteBuffer payload) {

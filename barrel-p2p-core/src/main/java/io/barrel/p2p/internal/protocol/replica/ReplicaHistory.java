@@ -32,7 +32,7 @@ final class ReplicaHistory {
     /** The lineage that this copy would begin; 0 if none is drawn. Nodes that start together agree on the least. */
     private long proposal;
 
-    /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if there was none. */
+    /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if none. */
     private long downSince;
 
     /** A synchronized peer got all that this copy had at that time. */
@@ -116,8 +116,8 @@ final class ReplicaHistory {
     }
 
     /**
-     * Whether this copy may have missed removals that a peer has dropped. If its own horizon is later than its downtime,
-     * it has run for as long as it keeps tombstones, and keeps everything; so of two copies at most one is stale.
+     * Whether this copy may have missed removals that a peer has dropped. If its own horizon is later than its
+     * downtime, it has run for a whole tombstone retention and keeps everything; so of two copies at most one is stale.
      */
     boolean isStaleRelativeTo(ReplicaSummary peer) {
         return !peer.full()

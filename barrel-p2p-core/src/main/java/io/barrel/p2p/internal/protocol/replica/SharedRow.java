@@ -5,8 +5,8 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 /**
  * An entry in a {@link SharedStore}.
  *
- * @param checksum 40 bits, so that a database can add up millions. It covers the key, the version and whether the entry is
- *     a removal, but not the value: all forms of one removal have the same
+ * @param checksum 40 bits, so that a database can add up millions. It covers the key, the version and whether the entry
+ *     is a removal, but not the value: all forms of one removal have the same
  */
 public record SharedRow(ReplicaEntry entry, long checksum) {
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of the durable states that all nodes share, and that outlives them: a table in a database (docs/protocol.md,
- * The shared store). Methods block, and throw a {@link RuntimeException} if they fail; each may be repeated. Used by one
- * thread at a time, never by the loop.
+ * The shared store). Methods block, and throw a {@link RuntimeException} if they fail; each may be repeated. Used by
+ * one thread at a time, never by the loop.
  */
 public interface SharedStore {
 
@@ -34,8 +34,8 @@ public interface SharedStore {
     }
 
     /**
-     * A row is from the future if its {@link SharedRow#writtenAt} is more than {@code maxSkewMillis} ahead of both this time of
-     * the node and the store's clock when it makes the statement.
+     * A row is from the future if its {@link SharedRow#writtenAt} is more than {@code maxSkewMillis} ahead of both this
+     * time of the node and the store's clock when it makes the statement.
      */
     record SkewLimit(long nodeMillis, long maxSkewMillis) {}
 

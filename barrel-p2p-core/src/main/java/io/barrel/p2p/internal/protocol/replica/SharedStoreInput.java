@@ -5,9 +5,7 @@ import java.util.List;
 /** An event for the {@link Reconciler} of a durable replica. Each request to the store gets one result. */
 public sealed interface SharedStoreInput {
 
-    /**
-     * The store may have rows that no node has announced: reconcile after a delay, unless another node has done so by then.
-     */
+    /** The store may have rows that no node has announced: reconcile after a delay, unless another node does first. */
     record Check(long delayMillis) implements SharedStoreInput {}
 
     /**

@@ -8,7 +8,7 @@ public sealed interface SharedStoreOutput {
     /** This node has changed a key: write its row, and retry until that succeeds. It has no result. */
     record Write(SharedRow row) implements SharedStoreOutput {}
 
-    /** Answer with {@link SharedStoreInput.Written} when each {@link Write} until now has succeeded; not after a failure. */
+    /** Answer with {@link SharedStoreInput.Written} when each prior {@link Write} has succeeded; not on failure. */
     record AwaitWrites(long wallMillis) implements SharedStoreOutput {}
 
     /** Call {@link SharedStore#head}. */
@@ -29,7 +29,7 @@ public sealed interface SharedStoreOutput {
         }
     }
 
-    /** The store has that many entries of another lineage, which are merged. Both lineages are more than an hour old. */
+    /** The store has that many entries of another lineage, which are merged. Both lineages are over an hour old. */
     record ForeignLineage(int entries) implements SharedStoreOutput {}
 
     /**

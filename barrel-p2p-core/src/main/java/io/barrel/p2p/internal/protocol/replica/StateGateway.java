@@ -14,8 +14,8 @@ public interface StateGateway {
     CompletableFuture<CommandResult> submit(StateCommand command);
 
     /**
-     * Waits for the disk, or for the {@link SharedStore} if the node has one. Commands complete as soon as this node has applied them. A caller that must know whether the
-     * change survives a power failure calls this afterwards.
+     * Waits for the disk, or for the {@link SharedStore} if the node has one. Commands complete as soon as this node
+     * has applied them. A caller that must know whether the change survives a power failure calls this afterwards.
      *
      * @param stateName the name of a state
      * @return completes when all changes of this state until now are on the disk of this node, or all that this node

@@ -29,7 +29,7 @@ public sealed interface StateInput
     /**
      * This node continues with another incarnation.
      *
-     * @param clockSetBack whether its clock was ahead and is right now: what it published since then must be published again
+     * @param clockSetBack whether its clock was ahead and is right now: what it published meanwhile must be republished
      */
     record IncarnationChanged(long incarnation, boolean clockSetBack) implements StateInput {}
 

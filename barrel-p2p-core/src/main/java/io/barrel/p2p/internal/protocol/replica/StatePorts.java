@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param roster what the roster knows about a member; null if it does not know it
  * @param random the only source of randomness
  * @param members how many members are alive or suspected, this node included
- * @param alwaysLeased whether all work needs a lease, because nodes that are no members may share it through the database
+ * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
  * @param pauses the pauses of the node
  */
 public record StatePorts(

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of the last complete reconciliation, which a {@link SharedStore} keeps as a row without a key. Times are in
- * milliseconds since 1970.
+ * The record of the last complete reconciliation, which a {@link SharedStore} keeps as a row without a key. Times are
+ * in milliseconds since 1970.
  *
  * @param at when the reconciliation began, by the store's clock
  * @param copy the copy of the node that made it, which the store then equalled

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that tie a {@link SharedStore} to data directories, and what follows from them (docs/protocol.md, The identity
- * of the store). Counters are milliseconds by the store's clock, increased where that is needed to keep them in order.
+ * The rows that tie a {@link SharedStore} to data directories, and what follows from them (docs/protocol.md, The
+ * identity of the store). Counters are milliseconds by the store's clock, increased as needed to keep them ordered.
  */
 public final class StoreIdentity {
 
@@ -112,9 +112,9 @@ public final class StoreIdentity {
     }
 
     /**
-     * What other nodes have decided about the loss of a counter; empty if none has. A node that ran before and after the
-     * loss has written its entries again, so the table is no backup any more.
-     * That shows nothing about a directory without a row, which may have run with a copy.
+     * What other nodes have decided about the loss of a counter; empty if none has. A node that ran before and after
+     * the loss has written its entries again, so the table is no backup any more. That shows nothing about a directory
+     * without a row, which may have run with a copy.
      */
     public Optional<OnConflict> verdict(long directory, long lost) {
         boolean outlived = counter(Kind.DIRECTORY, directory) != 0
@@ -125,7 +125,7 @@ public final class StoreIdentity {
         return spanning(Kind.REVERTED, lost).findAny().map(row -> OnConflict.TABLE);
     }
 
-    /** Whether these tables never had a directory: its row is missing, and has neither expired nor been emptied with them. */
+    /** Whether these tables never had a directory: its row is missing, but neither expired nor emptied with them. */
     public boolean isUnknown(long directory, long committed) {
         return counter(Kind.DIRECTORY, directory) == 0
                 && counter(Kind.IMPORTED, storeId()) < committed

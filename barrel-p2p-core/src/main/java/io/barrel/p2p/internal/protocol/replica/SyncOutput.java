@@ -8,7 +8,7 @@ import java.util.Set;
 /** An action that a durable replica asks for. */
 public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
 
-    /** Dial the contacts that are not known to be members. Leads to a neighbour, or to {@link SyncInput.ContactsTried}. */
+    /** Dial the contacts not known to be members. Leads to a neighbour, or to {@link SyncInput.ContactsTried}. */
     record TryContacts() implements SyncOutput {}
 
     /** Answer with {@link SyncInput.DiskFlushed} when all changes until now are on disk: a peer hands over. */

@@ -26,7 +26,7 @@ final class TombstoneRetention {
     /** For this long after a start none is dropped by its age: after a stop of all nodes, others may start later. */
     private static final long HOLD_AFTER_START_MILLIS = 3_600_000;
 
-    /** The same after an old removal has ended an entry here, so that it reaches the other nodes that have that entry. */
+    /** The same after an old removal has ended an entry here, so it reaches the other nodes that have that entry. */
     private static final long HOLD_AFTER_LATE_REMOVAL_MILLIS = 600_000;
 
     /** Removals are dropped by their age in steps of at most this, so that all nodes have the same most of the time. */

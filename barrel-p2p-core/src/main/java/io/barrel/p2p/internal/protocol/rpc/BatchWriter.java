@@ -5,7 +5,7 @@ import io.barrel.p2p.internal.base.framing.PooledBuffer;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The memory into which the messages of a {@link Batch} are copied. One thread at a time may write, while another one closes it. */
+/** The buffer for the messages of a {@link Batch}. One thread at a time may write, while another one closes it. */
 public final class BatchWriter {
 
     private final ByteBuffer buffer;

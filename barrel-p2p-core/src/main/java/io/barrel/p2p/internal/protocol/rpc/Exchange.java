@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * acknowledged, and retransmitted over the next link, so that each is handled once and in order even if links are
  * lost.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
- * call {@link #handle}.
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
+ * must not call {@link #handle}.
  */
 public final class Exchange {
 

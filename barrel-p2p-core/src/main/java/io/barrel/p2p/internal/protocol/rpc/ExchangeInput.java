@@ -45,7 +45,7 @@ public sealed interface ExchangeInput extends ProtocolInput {
     /**
      * The handler of a message has returned.
      *
-     * @param response its reply or failure, if there is one already: what is sent then also says that the message is finished
+     * @param response its reply or failure, if known: what is sent then also says that the message is finished
      */
     record HandlerReturned(Delivery delivery, @Nullable ExchangeInput response) implements ExchangeInput {}
 

@@ -10,22 +10,22 @@ public sealed interface ExchangeOutput {
     /** Link to a node; answered by {@code Linked} or {@code ConnectFailed}. */
     record LinkNeeded(NodeId peer) implements ExchangeOutput {}
 
-    /** Pass a message to its handler; answered by {@code Taken}, and by {@code Replied} or {@code Failed} for a request. */
+    /** Deliver a message; answered by {@code Taken}, and by {@code Replied} or {@code Failed} for a request. */
     record Deliver(Delivery delivery) implements ExchangeOutput {}
 
     /** No handler gets a one-way message, or a batch of them. Its sender may have an acknowledgement already. */
     record Dropped(Delivery delivery, MessagingFailure failure) implements ExchangeOutput {}
 
     /**
-     * Have a message handled at once and out of order, while the handlers of earlier ones wait. It has begun; answered as
-     * {@link Deliver}.
+     * Have a message handled at once and out of order, while the handlers of earlier ones wait. It has begun; answered
+     * as {@link Deliver}.
      *
      * @param first whether it was not passed on before
      */
     record DeliverOutOfOrder(Delivery delivery, boolean first) implements ExchangeOutput {}
 
     /**
-     * As {@link DeliverOutOfOrder}, for a message that must not be handled; answered by {@code Failed} with the given reasons, and {@code Taken}.
+     * As {@link DeliverOutOfOrder}, for a rejected message. Answer: {@code Failed} with the reasons, and {@code Taken}.
      */
     record Refuse(Delivery delivery, MessagingFailure failure, String detail, String error, boolean first)
             implements ExchangeOutput {}
@@ -49,7 +49,7 @@ public sealed interface ExchangeOutput {
         }
     }
 
-    /** The messages of a {@link Batch} must be submitted one by one, because it cannot be sent as a whole. Its call has ended. */
+    /** The messages of a {@link Batch} must be submitted one by one: it cannot be sent whole. Its call has ended. */
     record Divide(OutboundCall run, ByteBuffer payload) implements ExchangeOutput {}
 
     /** A node violates the protocol: its link must not be used any more. */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param depth how many handlers wait for it, in a chain of requests; 0 if no handler sent it
  * @param behind number of the message that must be finished before this one is handled out of order; 0 if there is none
  * @param messages how many it has: more than 1 in {@code CASTS} only
- * @param pooled the buffer whose content is the payload; null if that is on the heap. To keep the frame, retain the buffer or
- *     use {@link #onHeap}
+ * @param pooled the buffer whose content is the payload; null if that is on the heap. To keep the frame, retain the
+ *     buffer or use {@link #onHeap}
  */
 public record MessageFrame(
         Kind kind,

@@ -174,8 +174,8 @@ public class OutboundCall {
     }
 
     /**
-     * Whether it must be handled after one that was sent earlier, because the same handler or handlers in the same order
-     * sent both.
+     * Whether it must be handled after one that was sent earlier, because the same handler or handlers in the same
+     * order sent both.
      */
     boolean follows(OutboundCall earlier) {
         return depth > 0 && depth == earlier.depth && origin == earlier.origin;
@@ -191,7 +191,7 @@ public class OutboundCall {
         return timeoutMillis;
     }
 
-    /** Whether the message was sent on a link, so that the other node may have received it. On the loop, or after the call has ended. */
+    /** Whether the message was sent on a link, so the peer may have received it. On the loop, or once the call ends. */
     public boolean wasSent() {
         return number > 0;
     }

@@ -10,8 +10,8 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * Plain headers as bytes: {@code MessageHeader} of {@code messaging.proto} byte for byte, but without the generated class,
- * which took a third of the cost of a small message.
+ * Plain headers as bytes: {@code MessageHeader} of {@code messaging.proto} byte for byte, but without the generated
+ * class, which took a third of the cost of a small message.
  */
 final class PlainHeaderCodec {
 

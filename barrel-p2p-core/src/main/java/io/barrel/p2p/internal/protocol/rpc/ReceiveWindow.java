@@ -47,10 +47,10 @@ final class ReceiveWindow {
     private long ackPendingBytes;
 
     /**
-     * Whether a message is the next one, which must be added, passed or dropped. One that arrived before is not, nor is one
-     * that follows a dropped one.
+     * Whether a message is the next one, which must be added, passed or dropped. One that arrived before is not, nor is
+     * one that follows a dropped one.
      *
-     * @throws MalformedInputException if one before it is missing though none was ever dropped, or the sender exceeds the window
+     * @throws MalformedInputException if there is a gap though nothing was dropped, or the sender exceeds the window
      */
     boolean isNext(long number) {
         if (number > received + 1) {

@@ -23,7 +23,7 @@ final class SendWindow {
     /** What a message counts in addition to its payload: its objects at both ends. */
     static final int OVERHEAD_BYTES = 128;
 
-    /** What the messages of a {@link Batch} may count for the window, in bytes. A message that counts more is a large one. */
+    /** What the messages of a {@link Batch} may count for the window, in bytes. A message that counts more is large. */
     static final int MAX_BATCH_BYTES = 32 << 10;
 
     /** How many answered messages may stay among the others before they are removed. */

@@ -96,8 +96,8 @@ final class ServerSide {
     }
 
     /**
-     * The next reply to send in a conversation, if one may be sent. If all are sent, passes on messages that were held back
-     * for that.
+     * The next reply to send in a conversation, if one may be sent. If all are sent, passes on messages that were held
+     * back for that.
      */
     @Nullable
     OutboundMessage next(Conversation conversation) {

@@ -2,7 +2,7 @@ package io.barrel.p2p.internal.protocol.stream;
 
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 
-/** The memory of a node's streams, for what was written and has not arrived, and for what has arrived and was not read. Any thread. */
+/** The memory of a node's streams, for unacknowledged writes and for received bytes not yet read. Any thread. */
 public final class BufferBudget {
 
     private final MemoryBudget memory;
@@ -21,7 +21,7 @@ public final class BufferBudget {
         return memory.tryReserve(bytes, memory.max() / 2);
     }
 
-    /** As {@link #tryReserve}, for a stream that has begun and would be faster with it. A quarter is left for streams that begin. */
+    /** As {@link #tryReserve}, for an open stream that would be faster with it. A quarter is left for new streams. */
     boolean tryGrow(int bytes) {
         return memory.tryReserve(bytes, memory.max() / 8 * 5);
     }

@@ -21,7 +21,7 @@ public interface StreamChannel {
     /** Completes with the next bytes that have arrived, or with none at the end of the stream. */
     CompletableFuture<List<ByteBuffer>> read();
 
-    /** Lets other bytes use the memory of a buffer from {@link #read}. For each at most once, and not if the application has got the buffer. */
+    /** Recycles a buffer from {@link #read}. For each at most once, and not if the application has got the buffer. */
     void release(ByteBuffer buffer);
 
     /** Writes no more; completes when the other application has read everything. */

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Encodes the frames of streams by hand: {@code kind:1 flags:1 id:8}, and what its kind has. Not as a message of Protocol
- * Buffers, which would copy the content once more. Stateless; any thread.
+ * Encodes the frames of streams by hand: {@code kind:1 flags:1 id:8}, and what its kind has. Not as a message of
+ * Protocol Buffers, which would copy the content once more. Stateless; any thread.
  */
 public final class StreamFrameCodec {
 

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes requests for streams as {@code id:8 window:4 idleMillis:8 tagLen:1 tag}, and the answers as {@code outcome:1 window:4}. What
- * follows is for later versions, and is ignored. Stateless; any thread.
+ * Encodes requests for streams as {@code id:8 window:4 idleMillis:8 tagLen:1 tag}, and the answers as
+ * {@code outcome:1 window:4}. What follows is for later versions, and is ignored. Stateless; any thread.
  */
 public final class StreamOpenCodec {
 
@@ -30,7 +30,7 @@ public final class StreamOpenCodec {
                 .flip();
     }
 
-    /** Fails with {@link MalformedInputException} if it is truncated, a number is out of range, or its tag is not UTF-8. */
+    /** Throws {@link MalformedInputException} if it is truncated, a number is out of range, or its tag is not UTF-8. */
     public static StreamOpenRequest decode(ByteBuffer message) {
         ByteBuffer in = message.slice();
         require(in, HEADER);

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one end of a stream (docs/protocol.md, Streams): its send buffer, its receive buffer and its
- * timeouts. It does no I/O and has no thread or clock: the time is passed in, in microseconds. After each call,
- * {@link #nextControlFrame} and {@link #nextDataFrame} return the frames to send. Not thread-safe, except where a method says so.
+ * The state machine of one end of a stream (docs/protocol.md, Streams): its send and receive buffers and timeouts. It
+ * does no I/O and has no thread or clock: the time is passed in, in microseconds. After each call,
+ * {@link #nextControlFrame} and {@link #nextDataFrame} return the frames to send. Not thread-safe unless stated.
  */
 public final class StreamState {
 
@@ -24,7 +24,7 @@ public final class StreamState {
      */
     static final long KEEP_ALIVE_MICROS = 10_000_000;
 
-    /** How long the other application may read nothing, in microseconds, if this one has closed the stream and left bytes unread. */
+    /** How long the peer may read nothing, in microseconds, if this end closed the stream and left bytes unread. */
     static final long LINGER_MICROS = 30_000_000;
 
     private final StreamParameters parameters;
@@ -117,8 +117,8 @@ public final class StreamState {
     }
 
     /**
-     * The application neither reads nor writes any more. If it has finished, what it wrote still arrives. If not, something may
-     * be missing, and the other application must not take what it got for the whole.
+     * The application neither reads nor writes any more. If it has finished, what it wrote still arrives. If not,
+     * something may be missing, and the other application must not take what it got for the whole.
      */
     public void close() {
         if (in.isRead() && out.written() == 0) {
@@ -180,8 +180,8 @@ public final class StreamState {
     }
 
     /**
-     * An application that has closed the stream reads nothing. Takes the end of the stream for it, and resets the stream if bytes are
-     * left when the other application has read everything.
+     * An application that has closed the stream reads nothing. Takes the end of the stream for it, and resets the
+     * stream if bytes are left when the other application has read everything.
      */
     private void drainAfterClose() {
         if (!closed || end != null || in.isRead()) {

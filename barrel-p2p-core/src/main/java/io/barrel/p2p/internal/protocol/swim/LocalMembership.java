@@ -5,8 +5,8 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.util.function.BooleanSupplier;
 
 /**
- * The membership of this node in the roster: writes its {@link LocalEntry} when it joins, changes its address or leaves,
- * and to refute other nodes' entries about it.
+ * The membership of this node in the roster: writes its {@link LocalEntry} when it joins, changes its address or
+ * leaves, and to refute other nodes' entries about it.
  */
 final class LocalMembership {
 

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Probes other members when this node loses several neighbours at once, or its last one (docs/protocol.md, section 8.4). Others
- * may have failed too, without a neighbour that could detect it, and this node may have missed which nodes left. In a small
- * cluster it probes all members at once. In a large one it probes until some have responded, and two more for each that did not.
+ * Probes other members when this node loses several neighbours at once, or its last one (docs/protocol.md, section
+ * 8.4). Others may have failed too, unnoticed by any neighbour, and this node may have missed which nodes left. In a
+ * small cluster it probes all members at once. In a large one, until some respond, and two more for each that does not.
  */
 final class MassFailureProbe {
 
@@ -109,7 +109,7 @@ final class MassFailureProbe {
         }
     }
 
-    /** A probe ended. Returns whether it belongs to this series, and is not just one more response in a small cluster. */
+    /** A probe ended. Returns whether it is part of this series, and not just one more response in a small cluster. */
     boolean onProbeEnded(NodeId node, boolean reached) {
         if (!pending.remove(node)) {
             return false;

@@ -113,7 +113,7 @@ final class MemberViewUpdater {
         return null;
     }
 
-    /** Some random members that are alive and not excluded; fewer if there are no more among the few thousand that are checked. */
+    /** Some random live members that are not excluded; fewer if there are no more among the few thousand checked. */
     List<Peer> randomAlive(RandomGenerator random, int max, Predicate<NodeId> excluded) {
         List<Peer> alive = new ArrayList<>();
         for (NodeId node : nodes.scanFromRandom(random, MAX_SCANNED)) {

@@ -90,7 +90,7 @@ final class OpenSuspicion {
         return accusers;
     }
 
-    /** Whether it has accusers. It has none if it is only known from another replica, or if vouches have ended all accusations. */
+    /** Whether it has accusers. None if it is only known from another replica, or if vouches ended all accusations. */
     boolean hasAccusers() {
         return !accusers.isEmpty();
     }
@@ -112,8 +112,8 @@ final class OpenSuspicion {
      * When the suspicion ends.
      *
      * @param sinceBegin how long it lasts from its beginning
-     * @param sinceShortened how long it lasts at least after an accuser made it shorter, so that the suspect has time to
-     *     refute it
+     * @param sinceShortened how long it lasts at least after an accuser made it shorter, so that the suspect has time
+     *     to refute it
      */
     long deadline(long sinceBegin, long sinceShortened) {
         return extension + Math.max(since + sinceBegin, shortenedAt + sinceShortened);

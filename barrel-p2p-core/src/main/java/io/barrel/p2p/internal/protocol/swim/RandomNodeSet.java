@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * A set of nodes from which a random one can be taken. A removed node stays in the list until it is drawn, or until half of
- * the list was removed. That needs no index, which would be the largest part of a large roster.
+ * A set of nodes from which a random one can be taken. A removed node stays in the list until it is drawn, or until
+ * half of the list was removed. That needs no index, which would be the largest part of a large roster.
  */
 final class RandomNodeSet {
 

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class RosterCodec {
 
     /**
-     * The largest value of an entry, in bytes: address, accuser, and metadata of many short pairs, whose encoding is longer
-     * than they are.
+     * The largest value of an entry, in bytes: address, accuser, and metadata of many short pairs, whose encoding is
+     * longer than they are.
      */
     static final int MAX_VALUE = 20 << 10;
 

@@ -43,8 +43,8 @@ public sealed interface RosterInput {
     record HigherIncarnationSeen(long incarnation) implements RosterInput {}
 
     /**
-     * The wall clock was ahead and is right now: entries about this node and others that were written meanwhile are written
-     * again.
+     * The wall clock was ahead and is right now: entries about this node and others that were written meanwhile are
+     * written again.
      *
      * @param incarnation the new one of this node, which may be lower than the former
      */

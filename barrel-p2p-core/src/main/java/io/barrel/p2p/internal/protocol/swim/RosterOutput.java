@@ -32,10 +32,10 @@ public sealed interface RosterOutput {
     /** A member is back, left or was removed: do not dial it any more. */
     record Forget(NodeId node) implements RosterOutput {}
 
-    /** Whether tombstones must be kept beyond their retention, because a member may come back. Emitted when it changes. */
+    /** Whether tombstones must be kept beyond their retention, because a member may return. Emitted when it changes. */
     record KeepTombstones(boolean keep) implements RosterOutput {}
 
-    /** Another node knew this node by a later incarnation: it continues with this one, which must be written to disk. */
+    /** Another node knew this node by a later incarnation: it continues with this one, which must be persisted. */
     record AdoptIncarnation(long incarnation) implements RosterOutput {}
 
     /** Publish an event. The roster has changed already. */

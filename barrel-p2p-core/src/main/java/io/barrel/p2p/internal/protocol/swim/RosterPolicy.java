@@ -21,7 +21,7 @@ final class RosterPolicy implements ReplicaPolicy {
     /** So many members that left stay for the whole retention. Each newcomer copies them. */
     static final int KEPT_LEFT = 32;
 
-    /** So many dead members stay: they may be alive behind a network partition, in the largest cluster that was simulated. */
+    /** So many dead members stay: they may be alive behind a network partition, in the largest simulated cluster. */
     static final int KEPT_DEAD = 10_000;
 
     /** How long any departed member stays, beyond the skew of clocks: twenty default periods of anti-entropy. */
@@ -72,7 +72,7 @@ final class RosterPolicy implements ReplicaPolicy {
         return known != null || hasCapacity.getAsBoolean() ? Optional.empty() : Optional.of(Refusal.FULL);
     }
 
-    /** An incarnation that is known already was not ahead when it arrived: if it is now, the clock of this node was set back. */
+    /** A known incarnation was not ahead when it arrived: if it is now, the clock of this node was set back. */
     private boolean isAhead(MemberEntry member, @Nullable ReplicaEntry known) {
         long latest = wallMillis.getAsLong() + maxSkewMillis;
         boolean laterIncarnation = isAhead(member.incarnation())
@@ -90,8 +90,8 @@ final class RosterPolicy implements ReplicaPolicy {
     }
 
     /**
-     * Whether an incarnation of a member has ended if the member has the other one: that is the later, or the only one that
-     * is not from the future.
+     * Whether an incarnation of a member has ended if the member has the other one: that is the later, or the only one
+     * that is not from the future.
      */
     boolean isFormer(long incarnation, long other) {
         boolean ahead = isAhead(incarnation);

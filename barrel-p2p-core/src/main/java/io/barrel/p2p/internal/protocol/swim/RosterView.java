@@ -40,7 +40,7 @@ final class RosterView implements Roster {
     private final Map<MemberStatus, AtomicInteger> counts = new EnumMap<>(MemberStatus.class);
     private final Deque<Suspicion> history = new ArrayDeque<>();
 
-    /** The present members that do not prune. They would send what this node has dropped again and again. On the loop. */
+    /** The present members that do not prune. They would keep sending what this node has dropped. On the loop. */
     private final Set<NodeId> notPruning = new HashSet<>();
 
     /** Weak, because a member takes several times as much memory decoded, and few are read often. */
@@ -72,7 +72,7 @@ final class RosterView implements Roster {
         return members.get(node);
     }
 
-    /** The liveness in the version of a member's entry; null if there is none. Only a departed one is decoded: this is called often. */
+    /** The liveness in the version of a member's entry; null if none. Only a departed one is decoded: a hot path. */
     @Nullable
     MemberLiveness liveness(NodeId node) {
         ReplicaEntry entry = members.get(node);

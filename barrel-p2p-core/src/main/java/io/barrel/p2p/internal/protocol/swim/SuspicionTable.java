@@ -99,9 +99,9 @@ final class SuspicionTable {
     }
 
     /**
-     * An accuser decides when the suspicion has lasted long enough, and at least the shortest time after the last accuser
-     * that made it shorter. A node that is not an accuser waits twice as long, and decides for itself only if the accusers have
-     * failed, too.
+     * An accuser decides when the suspicion has lasted long enough, and at least the shortest time after the last
+     * accuser that made it shorter. A node that is not an accuser waits twice as long, and decides for itself only if
+     * the accusers have failed, too.
      */
     private long deadline(OpenSuspicion suspicion) {
         long timeout = timeouts.of(suspicion.accusers().size());

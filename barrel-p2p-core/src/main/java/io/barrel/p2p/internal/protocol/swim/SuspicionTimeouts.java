@@ -12,7 +12,7 @@ final class SuspicionTimeouts {
     /** With this many accusers or more it is as short as possible. */
     static final int MAX_CONFIRMATIONS = 3;
 
-    /** So many accusers must find a member's port closed: a firewall between two nodes makes only one of them find that. */
+    /** So many accusers must find a member's port closed: a firewall between two nodes makes only one find that. */
     static final int CLOSED_PORT_ACCUSERS = 2;
 
     /** The shortest suspicion of a member whose port is closed, in milliseconds. */

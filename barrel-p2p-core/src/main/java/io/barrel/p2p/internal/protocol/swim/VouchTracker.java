@@ -65,8 +65,8 @@ final class VouchTracker {
     }
 
     /**
-     * A member was accused: schedules a vouch if there is recent traffic from it. If its port is said to be closed, that traffic may be
-     * from before its end. So this node pings it, and either hears it or finds the port closed, too.
+     * A member was accused: schedules a vouch if there is recent traffic from it. If its port is said to be closed,
+     * that traffic may be stale. So this node pings it, and either gets a reply or finds the port closed, too.
      */
     void onAccused(OpenSuspicion suspicion, NodeId accuser, long now) {
         NodeId node = suspicion.suspect().node();

@@ -27,8 +27,8 @@ public final class CommandQueue {
     static final int MAX_PENDING = 65_536;
 
     /**
-     * Maximum batch size, after which the loop does other work. It does not shrink while the loop is slow, as before JIT
-     * compilation: each batch is a broadcast, so the backlog would grow even faster.
+     * Maximum batch size, after which the loop does other work. It does not shrink while the loop is slow, as before
+     * JIT compilation: each batch is a broadcast, so the backlog would grow even faster.
      */
     static final int MAX_BATCH = 16;
 

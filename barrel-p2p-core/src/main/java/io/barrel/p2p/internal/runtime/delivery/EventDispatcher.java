@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers events to listeners, in order, on its own executor. The queue is bounded. Events that do not fit are dropped and
- * counted, so that a blocked listener causes no other harm than lost events.
+ * Delivers events to listeners, in order, on its own executor. The queue is bounded. Events that do not fit are dropped
+ * and counted, so that a blocked listener causes no other harm than lost events.
  */
 public final class EventDispatcher {
 

@@ -18,7 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** An open stream, and the calls of the application that wait for it. On the loop, except for the methods of {@link StreamChannel}. */
+/** An open stream, and the application's pending calls. On the loop, except for {@link StreamChannel}. */
 final class OpenStream implements StreamChannel {
 
     /** How many calls may wait. */

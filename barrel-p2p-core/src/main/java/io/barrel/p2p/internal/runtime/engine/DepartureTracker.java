@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes active peers that are known to be gone from those that may be behind a network partition. A peer is known to be
- * gone if its port is closed, or if it announced its leave: on its link or in the roster, which can learn of it before or after
- * the link closes. On the loop.
+ * Distinguishes active peers that are known to be gone from those that may be behind a network partition. A peer is
+ * known to be gone if its port is closed, or if it announced its leave: on its link or in the roster, which can learn
+ * of it before or after the link closes. On the loop.
  */
 final class DepartureTracker {
 

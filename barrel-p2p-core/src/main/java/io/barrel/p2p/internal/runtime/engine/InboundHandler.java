@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes and counts what arrives over links, and feeds it to the machines. Closes a link over which invalid frames arrive. On the loop. */
+/** Decodes and counts inbound frames and feeds them to machines. Closes a link on an invalid frame. On the loop. */
 final class InboundHandler implements TransportListener {
 
     // The documented name of the logger.
@@ -134,8 +134,8 @@ final class InboundHandler implements TransportListener {
     }
 
     /**
-     * If there is no memory for a message, the link ends, and nothing that follows on it is taken. On the next link the peer sends again all that has
-     * not arrived.
+     * If there is no memory for a message, the link ends, and nothing that follows on it is taken. On the next link the
+     * peer sends again all that has not arrived.
      */
     private static Optional<? extends ProtocolMessage> decode(Link link, Frame frame) {
         try {

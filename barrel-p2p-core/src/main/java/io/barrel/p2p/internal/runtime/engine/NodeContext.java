@@ -52,8 +52,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the components of a node work with, from one start to the next stop: its files, keys, socket and threads. The {@link
- * NodeEngine} closes them.
+ * What the components of a node work with, from one start to the next stop: its files, keys, socket and threads. The
+ * {@link NodeEngine} closes them.
  */
 public final class NodeContext {
 
@@ -201,7 +201,7 @@ public final class NodeContext {
                 failed);
     }
 
-    /** Includes this node, so that revocations it issued stay in force even if it lost its data and gets them back from others. */
+    /** Includes this node, so its own revocations hold even if it lost its data and recovers it from peers. */
     private List<String> revokers(PublicKey localKey) {
         List<String> revokers = new ArrayList<>(config.auth().revokers());
         revokers.add(localKey.fingerprint());

@@ -72,7 +72,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives a node's machines and link table: feeds them link and timer events, and applies their effects. On the loop. */
+/** Drives a node's machines and link table: feeds them link and timer events and applies their effects. On the loop. */
 final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");
@@ -478,8 +478,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     /**
-     * If there is no memory for a frame, the link ends, because nothing that follows the frame could be used. On the next link all is sent
-     * again that has not arrived.
+     * If there is no memory for a frame, the link ends, because nothing that follows the frame could be used. On the
+     * next link all is sent again that has not arrived.
      */
     static void send(Link link, int lane, ProtocolMessage message) {
         try {

@@ -75,8 +75,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * A running node. Any thread may read its state; everything else is done on the loop. An engine runs once: after a stop it
- * cannot be started again.
+ * A running node. Any thread may read its state; everything else is done on the loop. An engine runs once: after a stop
+ * it cannot be started again.
  */
 public final class NodeEngine
         implements BackupPort,
@@ -88,7 +88,7 @@ public final class NodeEngine
                 PathPort,
                 StreamPort {
 
-    /** The timeout of each step of stopping, in milliseconds. Leaving gets twice that, and is awaited for three times that. */
+    /** The timeout of each stop step, in milliseconds. Leaving gets twice that, and is awaited for three times that. */
     static final long GRACE_MILLIS = 500;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.NodeEngine");
@@ -274,7 +274,7 @@ public final class NodeEngine
         return context.shared.authStatistics.status(context.config.auth(), context.trust.size(), context.keys);
     }
 
-    /** Publishes a broadcast; see {@link io.barrel.p2p.gossip.Gossip#publish}. The caller does not change the payload any more. */
+    /** Publishes a broadcast; see {@link io.barrel.p2p.gossip.Gossip#publish}. The caller leaves the payload alone. */
     @Override
     public CompletionStage<Void> publish(String topic, ByteBuffer payload, Map<String, String> context) {
         return broadcasts.add(new NodeInput.Publish(topic, payload, context));

@@ -20,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread pools of one run of a node: those that run code of the application, and those for its own work that may block. */
+/** The thread pools of one run of a node: those that run application code, and those for its own blocking work. */
 public final class NodeExecutors {
 
     /** Subscribers that may wait for a thread: each has one task at most. */
     private static final int GOSSIP_TASKS = 4_096;
 
     /**
-     * Callbacks of one kind that may run, and block, at once. One listener or election takes only a few of these threads. They
-     * are started on demand and end when idle.
+     * Callbacks of one kind that may run, and block, at once. One listener or election takes only a few of these
+     * threads. They are started on demand and end when idle.
      */
     private static final int CALLBACK_THREADS = 256;
 
@@ -50,7 +50,7 @@ public final class NodeExecutors {
     /** Streams that may wait for a thread: most nodes have no capacity for so many. */
     private static final int STREAM_TASKS = 65_536;
 
-    /** Conversations that may wait for a thread: each has one task, or one for each message if its handler takes them in any order. */
+    /** Conversations that may wait for a thread: each has one task, or one per message if its handler is unordered. */
     private static final int HANDLER_TASKS = 65_536;
 
     /** Futures that may complete at the same time, each with the stages that depend on it. */

@@ -29,8 +29,8 @@ public interface NodeRuntime {
     BoundTransport bind(TransportConfig config);
 
     /**
-     * An executor that begins tasks in their order. It refuses tasks beyond its capacity, and all tasks after its shutdown,
-     * with a {@link java.util.concurrent.RejectedExecutionException}.
+     * An executor that begins tasks in their order. It refuses tasks beyond its capacity, and all tasks after its
+     * shutdown, with a {@link java.util.concurrent.RejectedExecutionException}.
      *
      * @param name for its threads, if it has any
      * @param threads tasks that may run at the same time
@@ -64,7 +64,7 @@ public interface NodeRuntime {
     SecureRandom secureRandom();
 
     /**
-     * Waits until a future is done, for a limited time. Called by the thread that starts or stops a node, never on its loop.
+     * Waits for a future, for a limited time. Called by the thread that starts or stops a node, never on its loop.
      *
      * @throws ExecutionException if it completed exceptionally
      * @throws TimeoutException if it is not done in time

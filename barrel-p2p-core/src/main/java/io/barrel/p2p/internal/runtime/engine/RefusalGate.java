@@ -8,12 +8,12 @@ import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node out of the database until it is known that its cluster does not refuse it. After the first synchronization,
- * refusals change nothing. On the loop.
+ * Keeps a node out of the database until it is known that its cluster does not refuse it. After the first
+ * synchronization, refusals change nothing. On the loop.
  */
 final class RefusalGate {
 
-    /** A node that has not been refused by then may write: a large state or a failing database delays its synchronization. */
+    /** A node not refused by then may write: a large state or a failing database delays its synchronization. */
     private static final long MAX_HOLD_MILLIS = 10_000;
 
     private enum State {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** What all runs of a node share: its configuration, the application's listeners and handlers, and its counters. Any thread. */
+/** What all runs of a node share: configuration, the application's listeners and handlers, and counters. Any thread. */
 public final class SharedState {
 
     /** The configuration. */

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * The results so far of the contacts that one search tries. Contacts that failed for the same reason are listed
- * together; beyond {@link #MAX_LISTED} contacts for a reason, or {@link #MAX_LISTED} reasons, the others are only counted. On the
- * loop.
+ * together; beyond {@link #MAX_LISTED} contacts for a reason, or {@link #MAX_LISTED} reasons, the others are only
+ * counted. On the loop.
  */
 final class ContactAttempts {
 

@@ -68,7 +68,7 @@ public final class JoinCoordinator {
          *
          * @param none whether there was none at all
          * @param refused whether one has refused this node, or was refused by it
-         * @param outnumbered whether this node has neighbours, and at least as many have done so as it knows living members
+         * @param outnumbered whether this node has neighbours, and at least as many did so as it knows live members
          */
         void onExhausted(boolean none, boolean refused, boolean outnumbered);
     }

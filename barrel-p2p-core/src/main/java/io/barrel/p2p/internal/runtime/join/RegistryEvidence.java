@@ -106,7 +106,7 @@ final class RegistryEvidence {
         frozen = false;
     }
 
-    /** One of the two nodes has refused the other. A node that does so, and leaves its row as it is, has another table. */
+    /** One of the two nodes has refused the other. A node that does so, and leaves its row as is, has another table. */
     void onRefusal(AuthFailure reason, long now) {
         unverified = false;
         refusedSince = refusal == null ? now : refusedSince;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this node's row in a registry, and compares the other rows with the members and with new peers. On the loop. */
+/** Keeps this node's row in a registry, and compares the other rows with the members and new peers. On the loop. */
 public final class RegistryMonitor implements RegistryCheck {
 
     private static final long TICK_MILLIS = 1_000;

@@ -12,7 +12,7 @@ public final class ExecutorShutdown {
 
     private ExecutorShutdown() {}
 
-    /** Interrupts the running tasks and waits briefly for their threads to end. Returns the tasks that have not begun. */
+    /** Interrupts the running tasks and waits briefly for their threads to end. Returns the unstarted tasks. */
     public static List<Runnable> interrupt(ExecutorService executor) {
         List<Runnable> notStarted = executor.shutdownNow();
         try {
@@ -28,7 +28,7 @@ public final class ExecutorShutdown {
         shutdownAndAwait(executor, graceMillis);
     }
 
-    /** As {@link #close}, and then runs the tasks that have not begun on this thread, because a caller waits for each. */
+    /** As {@link #close}, and then runs the unstarted tasks on this thread, because a caller waits for each. */
     public static void closeAndRunPending(ExecutorService executor, long graceMillis) {
         shutdownAndAwait(executor, graceMillis).forEach(Runnable::run);
     }

@@ -43,8 +43,8 @@ public final class LoopCall<T> extends LoopTask {
         Exception stoppedException();
 
         /**
-         * Whether the future is like a stage that depends on the request: cancelling it does not end the request, and failures come in a {@link
-         * CompletionException}.
+         * Whether the future is like a stage that depends on the request: cancelling it does not end the request, and
+         * failures come in a {@link CompletionException}.
          */
         default boolean isDetached() {
             return false;
@@ -140,8 +140,8 @@ public final class LoopCall<T> extends LoopTask {
     }
 
     /**
-     * Completes the request, and runs a task when the stages that depend on the future have run, or at once if the request has
-     * ended already. Any thread may run it.
+     * Completes the request, and runs a task when the stages that depend on the future have run, or at once if the
+     * request has ended already. Any thread may run it.
      */
     public void complete(T value, Runnable then) {
         if (markDone()) {

@@ -36,8 +36,8 @@ public final class LoopCallQueue {
     }
 
     /**
-     * Runs a task on the loop, unless the node stops before. The caller must limit the number of tasks. Any thread; never
-     * blocks.
+     * Runs a task on the loop, unless the node stops before. The caller must limit the number of tasks. Any thread;
+     * never blocks.
      */
     public void post(Runnable task) {
         queue.add(task);

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long messages and requests took: a timer for each kind and outcome, registered by the first of them. The timers are kept here, because the
- * registry needs several new objects to find one, for each message and on the loop. Any thread.
+ * How long messages and requests took: a timer per kind and outcome, registered by the first of them. The timers are
+ * kept here, because the registry needs several new objects to find one, per message and on the loop. Any thread.
  */
 final class RequestTimers implements RequestStatistics.Listener {
 

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * After the database has lost commits, collects the reminders that it shows as pending and the cluster as ended: their effects
- * may be lost too. It follows the reconciliation that overwrites them. On the loop.
+ * After the database has lost commits, collects the reminders that it shows as pending and the cluster as ended: their
+ * effects may be lost too. It follows the reconciliation that overwrites them. On the loop.
  */
 final class EndedReminders {
 

@@ -100,7 +100,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         return failing;
     }
 
-    /** Completes a call when all changes of a state until now are written. With a problem, it fails instead of waiting. */
+    /** Completes a call when all changes of a state so far are written. With a problem, it fails instead of waiting. */
     void await(String stateName, LoopCall<Void> caller, @Nullable StoreException problem) {
         B batch = pending.hasChangeOf(stateName) ? pending : inFlight;
         if (batch == null || !batch.hasChangeOf(stateName)) {
@@ -147,7 +147,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         }
     }
 
-    /** The batch in flight is written. Before its callers complete, {@code report} gets the milliseconds that it took. */
+    /** The batch in flight is written. Before its callers complete, {@code report} gets the milliseconds it took. */
     void onCommitted(B batch, LongConsumer report) {
         long tookMicros = loop.nowMicros() - begunMicros;
         Runnable acknowledge = () -> {

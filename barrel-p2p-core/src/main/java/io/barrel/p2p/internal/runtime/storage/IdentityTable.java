@@ -52,8 +52,8 @@ record IdentityTable(SharedStore store) {
     }
 
     /**
-     * Whether tables with another id may take a directory's entries: they are unused, have taken entries of that id before,
-     * or were lately reconciled by nodes of its lineage.
+     * Whether tables with another id may take a directory's entries: they are unused, have taken entries of that id
+     * before, or were lately reconciled by nodes of its lineage.
      *
      * @param isOwnLineage takes the name of a state and its checkpoint
      */

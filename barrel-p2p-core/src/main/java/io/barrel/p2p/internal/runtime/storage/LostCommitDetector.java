@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Notices when the {@link SharedStore} of a running node goes back or is replaced. It commits a counter after changes, and keeps
- * it in the data directory for the next {@link StartupCheck}. On the store's thread; each method may be repeated after a failure.
+ * Notices when the {@link SharedStore} of a running node is reverted or replaced. It commits a counter after changes,
+ * and keeps it in the data directory for the next {@link StartupCheck}. On the store's thread; methods may be retried.
  */
 final class LostCommitDetector {
 

@@ -6,8 +6,8 @@ import io.barrel.p2p.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the {@link LostCommitDetector} runs: soon after changes, and seldom at rest. On the loop, except the methods
- * that take the store.
+ * Decides when the {@link LostCommitDetector} runs: soon after changes, and seldom at rest. On the loop, except the
+ * methods that take the store.
  */
 final class RestoreMonitor {
 

@@ -25,7 +25,7 @@ final class SharedStoreCalls {
     /** After this time without a result the store counts as down, though the call goes on. */
     static final long TIMEOUT_MILLIS = 10_000;
 
-    /** The same after a first failure: callers that wait in transactions may hold the connections that a retry needs. */
+    /** The same after a first failure: callers waiting in transactions may hold the connections that a retry needs. */
     private static final long RECONNECT_MILLIS = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
@@ -57,7 +57,7 @@ final class SharedStoreCalls {
         void onTimeout(StoreException failure);
     }
 
-    /** @param reconnected run on the loop after a success that follows a failure: the store may have lost rows in between */
+    /** @param reconnected run on the loop after a recovery: the store may have lost rows in between */
     SharedStoreCalls(
             SharedStoreConfig config, ExecutorService thread, Loop loop, LoopCallQueue requests, Runnable reconnected) {
         this.store = config.stores().get();

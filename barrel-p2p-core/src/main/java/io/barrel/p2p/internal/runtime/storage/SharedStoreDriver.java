@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the durable states of a node to the {@link SharedStore}: applies their outputs, and tells them when to reconcile. On
- * the loop, except {@link #stored} and {@link #close}.
+ * Connects the durable states of a node to the {@link SharedStore}: applies their outputs, and tells them when to
+ * reconcile. On the loop, except {@link #stored} and {@link #close}.
  */
 public final class SharedStoreDriver {
 

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the changes of this node to the {@link SharedStore} by {@link GroupCommit}. While the store
- * fails, callers fail at once and the rows are retried every second. Rows that exceed the memory are left to a reconciliation. On
- * the loop.
+ * Writes the changes of this node to the {@link SharedStore} by {@link GroupCommit}. While the store fails, callers
+ * fail at once and the rows are retried every second. Rows that exceed the memory are left to a reconciliation. On the
+ * loop.
  */
 final class SharedStoreWriter {
 
@@ -100,7 +100,7 @@ final class SharedStoreWriter {
         publish();
     }
 
-    /** Adds a row. Returns false if there is no memory for it, unless it replaces one that would otherwise be written late. */
+    /** Adds a row. Returns false if there is no memory for it, unless it replaces one otherwise written late. */
     boolean enqueue(String stateName, SharedRow row) {
         Rows pending = commits.pending();
         Rows inFlight = commits.inFlight();
@@ -127,7 +127,7 @@ final class SharedStoreWriter {
         onHoldChanged(failure);
     }
 
-    /** While the tables are those of another cluster, rows stay in memory and their callers fail, whatever {@link #hold} says. */
+    /** While the tables are another cluster's, rows stay in memory and callers fail, whatever {@link #hold} says. */
     void setForeign(boolean isForeign) {
         foreign = isForeign ? new StoreException(StoreException.Reason.FAILED, LostCommitDetector.FOREIGN, null) : null;
         onHoldChanged(foreign);

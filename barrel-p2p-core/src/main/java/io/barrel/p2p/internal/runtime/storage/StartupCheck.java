@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a data directory may be merged with the {@link SharedStore}, before its entries reach a replica or a peer.
- * Blocks the thread that starts the node. If the process dies at any step, the next start comes to the same result.
+ * Decides whether a data directory may be merged with the {@link SharedStore}, before its entries reach a replica or a
+ * peer. Blocks the starting thread. If the process dies at any step, the next start comes to the same result.
  */
 public final class StartupCheck {
 

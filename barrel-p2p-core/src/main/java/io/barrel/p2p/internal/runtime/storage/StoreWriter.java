@@ -40,8 +40,8 @@ public final class StoreWriter {
     static final int DEFERRED_OTHERWISE = 512;
 
     /**
-     * At least two go in for each of its own changes, and one for so many of their bytes, the heap of a small tombstone.
-     * Otherwise writes cause deferred changes faster than they are written, and dropped tombstones stay in the heap.
+     * At least two go in per own change, and one for so many of their bytes, the heap of a small tombstone. Else writes
+     * cause deferred changes faster than they are written, and dropped tombstones stay in the heap.
      */
     private static final int BYTES_PER_DEFERRED = 128;
 
@@ -67,7 +67,7 @@ public final class StoreWriter {
     private final InFlightLimit limit = new InFlightLimit("changes to be written to disk", GroupCommit.MAX_CALLERS);
     private final GroupCommit<WriteBatch> commits;
 
-    /** Changes that only tidy up rows which are on disk. A sweep makes thousands at once, and no write is to wait for all. */
+    /** Changes that only tidy up rows on disk. A sweep makes thousands at once, and no write is to wait for all. */
     private final WriteBatch deferred = new WriteBatch();
 
     private long lingerMillis = GroupCommit.LINGER_MILLIS;

@@ -14,6 +14,6 @@ public enum CallbackKind {
     FITNESS,
     /** Calls of the arbiter of leases. */
     LEASES,
-    /** Completions of futures, with the stages that depend on them. A stop drops none, because a caller waits for each. */
+    /** Completions of futures, with their dependent stages. A stop drops none, because a caller waits for each. */
     COMPLETIONS
 }

@@ -17,7 +17,7 @@ public sealed interface ClaimCommand extends StateCommand {
      */
     record Enter(String group, ClaimOptions options, boolean checked) implements ClaimCommand {}
 
-    /** The caller knows that no other node is about to claim a seat: if none takes part, this one need not wait for that. */
+    /** The caller knows that no other node is about to claim a seat: if none takes part, this one need not wait. */
     record Unopposed(String group) implements ClaimCommand {}
 
     /** Leaves the group. Others get the seats of this node at once. */
@@ -29,7 +29,7 @@ public sealed interface ClaimCommand extends StateCommand {
     /** The application cannot use a seat: gives it up, and does not take it again for a while. */
     record Decline(String group, int seat, Fence fence, long pauseMillis) implements ClaimCommand {}
 
-    /** This node has got the lease, with that term, for a seat for which it was {@linkplain SeatNotice.Chosen chosen}. */
+    /** This node has the lease, with that term, for a seat for which it was {@linkplain SeatNotice.Chosen chosen}. */
     record Leased(String group, int seat, Fence fence, long term) implements ClaimCommand {}
 
     /** Hands all seats of this node to others, and takes none for a while. */
@@ -38,7 +38,7 @@ public sealed interface ClaimCommand extends StateCommand {
     /** The application's answer whether it can do the work. If not, this node holds no seat. */
     record Fit(String group, boolean fit) implements ClaimCommand {}
 
-    /** The application has finished with seats that it had with these fences, after {@link SeatNotice.Releasing} or {@link Drain}. */
+    /** The application has finished with these fences' seats, after {@link SeatNotice.Releasing} or {@link Drain}. */
     record ReleasedAll(String group, Map<Integer, Fence> seats) implements ClaimCommand {}
 
     /** A resource refused this node because it has seen a greater fence. */

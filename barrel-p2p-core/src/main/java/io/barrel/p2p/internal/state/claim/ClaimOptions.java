@@ -26,7 +26,7 @@ public record ClaimOptions(
     /** The largest number of seats in a group. */
     public static final int MAX_SEATS = 1_024;
 
-    /** As {@code releaseMillis}: a seat that moves stays until the application has released it, or the move is cancelled. */
+    /** As {@code releaseMillis}: a moving seat stays until the application releases it, or the move is cancelled. */
     public static final long UNLIMITED = Long.MAX_VALUE / 2;
 
     /** Decides which node gets a free seat. */

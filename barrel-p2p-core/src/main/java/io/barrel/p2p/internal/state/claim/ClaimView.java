@@ -43,8 +43,8 @@ public final class ClaimView {
     }
 
     /**
-     * For how many milliseconds the seat of a group that has been free longest is free; 0 if none is. The time in which a starting node
-     * waits for its cluster does not count.
+     * For how many milliseconds the seat of a group that has been free longest is free; 0 if none is. The time in which
+     * a starting node waits for its cluster does not count.
      */
     public long vacancyMillis(GroupView group, long now) {
         long since = Math.max(group.vacantSince(), openSince);

@@ -54,7 +54,7 @@ public final class GroupView {
         return seat >= 0 && seat < holders.length ? holders[seat] : null;
     }
 
-    /** Since when the seat that has been free longest is free, by the monotonic clock; {@link Long#MAX_VALUE} if none is. */
+    /** When the longest current vacancy began, by the monotonic clock; {@link Long#MAX_VALUE} if no seat is free. */
     long vacantSince() {
         return vacantSince;
     }

@@ -13,7 +13,7 @@ record LocalSeat(Fence fence, State state, long due) {
     enum State {
         /** Claimed, but others may have claimed it at the same time. The application is not notified yet. */
         SETTLING,
-        /** Settled, but without its lease. Other nodes still see it as wanted, so none names this node as the holder. */
+        /** Settled, but without its lease. Other nodes still see it as wanted, so none names this node as holder. */
         CHOSEN,
         /** The application has been notified that this node holds it. */
         HELD,

@@ -30,8 +30,8 @@ final class Participation {
     static final long SETTLE_MILLIS = 1_000;
 
     /**
-     * How long a claim of a quorum waits if the port of the last holder is closed. A firewall may reject packets to a holder that still
-     * runs, and needs this time to notice that it is in the minority.
+     * How long a claim of a quorum waits if the port of the last holder is closed. A firewall may reject packets to a
+     * holder that still runs, and needs this time to notice that it is in the minority.
      */
     static final long QUORUM_SETTLE_MILLIS = 5_000;
 
@@ -315,7 +315,7 @@ final class Participation {
         }
     }
 
-    /** Holds the seats that no other node has claimed for long enough. A node that others cannot reach waits for them. */
+    /** Holds the seats that no other node has claimed for long enough. An unreachable node waits for the others. */
     private void settle(long linkedSince, long now) {
         if (linkedSince > now) {
             return;
@@ -381,8 +381,8 @@ final class Participation {
     }
 
     /**
-     * When a claim that is made now has settled. If the last holder has ended, all nodes choose the same successor from the candidates
-     * that they know. So only a new candidate needs time, because the others may not know it yet.
+     * When a claim that is made now has settled. If the last holder has ended, all nodes choose the same successor from
+     * the candidates that they know. So only a new candidate needs time, because the others may not know it yet.
      */
     private long settledAt(@Nullable NodeId lastHolder, long now) {
         MemberLiveness liveness = lastHolder == null ? null : roster.apply(lastHolder);

@@ -4,7 +4,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 
-/** A change of a seat on this node. Each seat is chosen if it needs a lease, then granted, then perhaps releasing, then lost. */
+/** A local seat change. Each seat is chosen if it needs a lease, then granted, then perhaps releasing, then lost. */
 public sealed interface SeatNotice extends StateNotice {
 
     /** The name of the group. */

@@ -4,7 +4,7 @@ import io.barrel.p2p.claim.Fence;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks since when each seat of a group is free, so that many short hand-overs do not look like one long vacancy. On the loop. */
+/** Tracks since when each seat is free, so that many short hand-overs do not seem one long vacancy. On the loop. */
 final class SeatVacancies {
 
     private static final long TAKEN = Long.MAX_VALUE;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes one {@link PartitionOwnerChanged} for all partitions that go from one owner to another at once. Stateless. */
+/** Publishes one {@link PartitionOwnerChanged} for all partitions that move between two owners at once. Stateless. */
 public final class ShardEvents implements HolderEvents {
 
     /** The names of the groups of claims that are shards. */

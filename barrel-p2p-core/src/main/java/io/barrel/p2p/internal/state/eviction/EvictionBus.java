@@ -7,16 +7,16 @@ import io.barrel.p2p.event.Subscription;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What the starter's caches need beyond {@link Evictions}: conditional evictions, and those of all caches. Any thread. */
+/** What Spring's caches need beyond {@link Evictions}: conditional evictions, and those of all caches. Any thread. */
 public interface EvictionBus {
 
     /** The cache name that stands for all caches. */
     String ALL_CACHES = "barrel_p2p:all";
 
     /**
-     * Stands for all keys that nodes of release 2 or release 3 may hash differently without noticing it. Published, it makes
-     * those nodes clear the cache, and other nodes ignore it. Subscribers receive it when such a node may have evicted
-     * such a key.
+     * Stands for all keys that nodes of release 2 or release 3 may hash differently without noticing it. Published, it
+     * makes those nodes clear the cache, and other nodes ignore it. Subscribers receive it when such a node may have
+     * evicted such a key.
      */
     KeyHash LEGACY_KEYS = new KeyHash(-1, -2);
 

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of an entry of {@link EvictionReplica} (docs/protocol.md, Evictions). Release 2 writes none, and ignores it.
+ * An entry's value in {@link EvictionReplica} (docs/protocol.md, Evictions). Release 2 writes none, and ignores it.
  *
  * @param scope that of the writer
  * @param unless as in {@link Eviction}

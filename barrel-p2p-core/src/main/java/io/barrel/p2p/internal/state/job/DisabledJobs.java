@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The jobs that are turned off on this node. When no node has such a job any longer, this node marks it as off, unless it
- * is meant to run on some nodes only: then its nodes are missing, and their ticks are made up for. On the loop.
+ * The jobs that are turned off on this node. When no node has such a job any longer, this node marks it as off, unless
+ * it is meant to run on some nodes only: then its nodes are missing, and their ticks are made up for. On the loop.
  */
 final class DisabledJobs {
 
-    /** A job that still has nodes after this time is meant to run on some nodes only. No rolling update takes longer. */
+    /** A job that still has nodes by then is meant to run on some nodes only. No rolling update takes longer. */
     private static final long ROLLOUT_MILLIS = 30 * 60_000;
 
     /** For how long nodes that start later rely on that finding. It is renewed after half of the time. */
@@ -112,7 +112,7 @@ final class DisabledJobs {
         }
     }
 
-    /** Whether the nodes of a job may only be away, even if it is marked as off, so that its ticks are to be made up for. */
+    /** Whether the nodes of a job may only be away, even if it is marked off, so that its ticks must be caught up. */
     static boolean mayBeAway(JobState state, long wall) {
         return wall - state.control().partlyOffAt() < PARTLY_DISABLED_MILLIS;
     }

@@ -11,7 +11,7 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes single fields of a valid entry of a job, and keeps all others as they are. Stateless; any thread. */
+/** Reads and changes single fields of a valid job entry, and keeps all others as they are. Stateless; any thread. */
 final class JobScopeCodec {
 
     private JobScopeCodec() {}

@@ -31,7 +31,7 @@ final class LocalJob extends LocalTask {
     /** Whether the initial delay lasts. */
     boolean delayed;
 
-    /** When it ends, by the monotonic clock and by the wall clock. The earlier counts: a test kit sets only the latter. */
+    /** When it ends, by the monotonic and the wall clock. The earlier counts: a test kit sets only the latter. */
     long readyAt;
 
     long readyAtWall;

@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map in which a running node keeps the records of locks. Because it is a map, nodes that know no locks replicate it
- * too, keep it on disk and hand it over. It is not listed among the maps of the application. Any thread, except {@link
- * #entry}.
+ * The map in which a running node keeps the records of locks. Because it is a map, nodes that know no locks replicate
+ * it too, keep it on disk and hand it over. It is not listed among the maps of the application. Any thread, except
+ * {@link #entry}.
  */
 public final class LockMap {
 

@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.wire.NodeId;
 
-/** Takes an entry that another node has written, and broadcasts it if it is new here: its writer may crash before it does. */
+/** Takes another node's entry, and broadcasts it if it is new here: its writer may crash before it does. */
 record MapCopy(NodeId from, ReplicaEntry entry) implements StateCommand {
 
     @Override

@@ -360,7 +360,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         scheduleWakeup(now);
     }
 
-    /** Hides the values that have expired, and frees their heap. Their tombstones keep older values from coming back. */
+    /** Hides expired values, and frees their heap. Their tombstones keep older values from coming back. */
     private void expire(long now) {
         expiries.pollDue(ports.wallMillis().getAsLong(), key -> {
             refreshView(key);

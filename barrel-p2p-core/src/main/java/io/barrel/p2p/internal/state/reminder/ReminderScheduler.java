@@ -331,7 +331,7 @@ public final class ReminderScheduler {
         return CommandResult.DONE;
     }
 
-    /** Reviews the reminders that have changed or are due. Free threads go to the topics that have the fewest, in turn. */
+    /** Reviews the reminders that have changed or are due. Free threads go to the topics with the fewest, in turn. */
     public void review() {
         for (Restored reminder : List.copyOf(restored)) {
             ScheduleEntryTable entries = topic(reminder.entry().topic()).entries();

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * Schedules the reminders of one topic. If this node has a handler for it, it joins the group of nodes that have one.
  * A reminder fires on the node that holds its seat. On the loop.
  *
- * <p>If all work is leased, the topic has one lease. Its holder stands in for the seats of all nodes that work under it, and
- * leaves the other seats to nodes that do not yet, as in a rolling update.
+ * <p>If all work is leased, the topic has one lease. Its holder stands in for the seats of all nodes that work under
+ * it, and leaves the other seats to nodes that do not yet, as in a rolling update.
  */
 public final class ReminderTopic {
 
@@ -328,7 +328,7 @@ public final class ReminderTopic {
         }
     }
 
-    /** This node cannot read a recurrence, or hangs under the lease. It leaves all reminders to any others for a while. */
+    /** This node cannot read a recurrence, or hangs under the lease. It leaves all reminders to others for a while. */
     private void resignSeats() {
         String group = NAMES.group(name);
         boolean others = claims.group(group).participants().stream()

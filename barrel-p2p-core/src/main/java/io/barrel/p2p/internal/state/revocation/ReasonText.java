@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * The reason of a revocation, in any language. Only printable ASCII is signed and stored. Any other text is stored as an
- * encoded word (RFC 2047); a node that cannot decode it shows it as it is.
+ * The reason of a revocation, in any language. Only printable ASCII is signed and stored. Any other text is stored as
+ * an encoded word (RFC 2047); a node that cannot decode it shows it as it is.
  */
 final class ReasonText {
 

@@ -15,12 +15,12 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Revocations as entries of a replica: the key is {@code issuerKey:32 node}, the version {@code issuedAt:8}, big-endian. Stateless; any
- * thread.
+ * Revocations as entries of a replica: the key is {@code issuerKey:32 node}, the version {@code issuedAt:8},
+ * big-endian. Stateless; any thread.
  */
 final class RevocationCodec {
 
-    /** The longest value, in bytes: the longest name, 32 keys, the longest reason and a signature, each with its tag. */
+    /** The longest value in bytes: the longest name, 32 keys, the longest reason and a signature, each with its tag. */
     static final int MAX_VALUE = 2_048;
 
     private RevocationCodec() {}
@@ -60,8 +60,8 @@ final class RevocationCodec {
     /**
      * Decodes the revocation of an entry. Does not check its signature.
      *
-     * @throws MalformedInputException if it is none, a bound is exceeded, or the same revocation can be encoded in other
-     *     bytes: a node that passes it on could otherwise replace it by itself again and again
+     * @throws MalformedInputException if it is none, a bound is exceeded, or the same revocation can be encoded in
+     *     other bytes: a node that passes it on could otherwise replace it by itself again and again
      */
     static SignedRevocation decode(ReplicaEntry entry) {
         ByteString value = entry.value();

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RevocationRegistry} as a file: a line with its format, the SHA-256 of the rest, and a {@code RevocationFile}.
- * Stateless; any thread.
+ * A {@link RevocationRegistry} as a file: a line with its format, the SHA-256 of the rest, and a
+ * {@code RevocationFile}. Stateless; any thread.
  */
 public final class RevocationFileCodec {
 

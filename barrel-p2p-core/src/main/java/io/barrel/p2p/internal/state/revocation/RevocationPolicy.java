@@ -11,9 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which revocations of other nodes are accepted: those that count on this node, if their signature is valid. Others
- * are ignored silently, and their signature is not checked. Cheap checks come first, so that a hostile member cannot cause
- * much work.
+ * Decides which revocations of other nodes are accepted: those that count on this node, if their signature is valid.
+ * Others are ignored silently, and their signature is not checked. Cheap checks come first, so that a hostile member
+ * cannot cause much work.
  */
 final class RevocationPolicy implements ReplicaPolicy {
 

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 
 /**
  * The revocations that a node holds, and the names and keys that they bar on it. Those that the node issued itself and
- * those of its revokers count, unless an operator lifted them. It never bars the node itself. No I/O; safe for use by any
- * thread, and reading whether a name is barred takes no lock.
+ * those of its revokers count, unless an operator lifted them. It never bars the node itself. No I/O; safe for use by
+ * any thread, and reading whether a name is barred takes no lock.
  */
 public final class RevocationRegistry implements RevocationCheck {
 
@@ -113,7 +113,7 @@ public final class RevocationRegistry implements RevocationCheck {
                 .toList();
     }
 
-    /** Whether entries with that key count here: the issuer is a revoker, or this node issued the present one itself. */
+    /** Whether entries with that key count here: the issuer is a revoker, or this node issued the held one itself. */
     boolean honours(ByteString key) {
         if (revokers.contains(RevocationCodec.issuerKey(key).fingerprint())) {
             return true;
@@ -169,8 +169,8 @@ public final class RevocationRegistry implements RevocationCheck {
     }
 
     /**
-     * Adds a revocation with a valid signature, in place of an earlier one of the same node that was signed with the same
-     * key.
+     * Adds a revocation with a valid signature, in place of an earlier one of the same node that was signed with the
+     * same key.
      *
      * @param local whether this node issued it
      * @return whether it counts here
@@ -187,8 +187,8 @@ public final class RevocationRegistry implements RevocationCheck {
     }
 
     /**
-     * An operator pinned a key for a node: the present revocations no longer bar that name, nor that key under any name. A
-     * later revocation may bar them again.
+     * An operator pinned a key for a node: the present revocations no longer bar that name, nor that key under any
+     * name. A later revocation may bar them again.
      *
      * @param fingerprint of the key
      * @return whether that changed anything

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Replicates revocations (docs/protocol.md, Revocation): a grow-only replica of those that this node honours. A
  * revocation is in the node's registry before any event or broadcast reports it.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not call
- * {@link #handle}.
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
+ * must not call {@link #handle}.
  */
 public final class RevocationReplica implements ReplicatedState {
 

@@ -19,8 +19,8 @@ import java.util.List;
  * @param node the barred name
  * @param keys fingerprints of the barred keys, lower-case hex, ascending, each once
  * @param reason the reason, as {@link ReasonText} encodes it
- * @param issuedAt milliseconds since 1970, by the clock of the issuer; of two by the same issuer about the same node the
- *     greater counts
+ * @param issuedAt milliseconds since 1970, by the clock of the issuer; of two by the same issuer about the same node
+ *     the greater counts
  * @param signature over {@link #message}
  */
 record SignedRevocation(

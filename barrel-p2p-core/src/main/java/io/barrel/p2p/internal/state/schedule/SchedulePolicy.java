@@ -70,7 +70,7 @@ final class SchedulePolicy implements ReplicaPolicy, DurableRules {
         return !ScheduleCodec.isJob(entry) && ScheduleCodec.forgottenFrom(entry) != 0;
     }
 
-    /** A cancellation is a new revision. A reminder that has come ends with a later step of the revision that set it. */
+    /** A cancellation is a new revision. A reminder that fired ends with a later step of the revision that set it. */
     @Override
     public long changedAt(ReplicaEntry entry) {
         if (ScheduleCodec.isJob(entry)) {

@@ -34,7 +34,7 @@ public final class NameConflicts {
         }
     }
 
-    /** This node has a scope, and shares that name with a node whose application is not known. Logged once for each node. */
+    /** This node has a scope, and shares that name with a node whose application is unknown. Logged once per node. */
     public synchronized void reportUnknown(Kind kind, String name, NodeId node) {
         if (unknown.size() < MAX_CONFLICTS && unknown.add(node)) {
             log.atWarn()

@@ -52,7 +52,7 @@ public final class ScopeCodec {
         }
     }
 
-    /** As {@link #decode}, for entries that nodes of release 2 accept with any bytes there: these mean {@link Scope#NONE}. */
+    /** As {@link #decode}, for entries that release 2 accepts with any bytes there: these mean {@link Scope#NONE}. */
     public static Scope decodeOrNone(ByteString bytes) {
         try {
             return decode(bytes);

@@ -3,15 +3,15 @@ package io.barrel.p2p.internal.state.task;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags that operators and deployments have set on a job or a reminder. Nodes of release 2 drop them when they write
- * the entry. Times are in milliseconds since 1970; 0 means none.
+ * The flags that operators and deployments have set on a job or a reminder. Nodes of release 2 drop them when they
+ * write the entry. Times are in milliseconds since 1970; 0 means none.
  *
  * @param paused whether an operator has paused the job
  * @param pauseChangedAt when it was last paused or resumed
  * @param requested the occurrence that an operator has asked for; it gets one attempt even if the job is paused
  * @param off whether the job is turned off on all nodes
  * @param partlyOffAt when it was last seen to run beside nodes that have had it turned off for long
- * @param previousRecurrence the recurrence before the present one, while it has ticks that have neither run nor been counted
+ * @param previousRecurrence the former recurrence, while it has ticks that have neither run nor been counted
  * @param continues whether a reminder was scheduled to go on with the progress that it has on any node
  */
 public record JobControlState(

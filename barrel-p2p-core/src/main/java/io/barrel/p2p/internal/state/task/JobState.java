@@ -32,7 +32,7 @@ public record JobState(
         JobControlState control,
         AttemptState attempt) {
 
-    /** An occurrence is abandoned after this many nodes have died while they ran it: the job itself may be the cause. */
+    /** An occurrence is abandoned after this many nodes have died running it: the job itself may be the cause. */
     static final int MAX_DEATHS = 3;
 
     /** The longest time between two attempts. */

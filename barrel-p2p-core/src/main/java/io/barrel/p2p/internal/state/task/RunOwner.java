@@ -13,7 +13,7 @@ import io.barrel.p2p.wire.NodeId;
  */
 public record RunOwner(NodeId node, long nodeIncarnation, long since) {
 
-    /** How long to wait after a node has left or taken a new incarnation: what became of its runs may become known later than that. */
+    /** How long to wait after a node has left or taken a new incarnation: the results of its runs may arrive later. */
     private static final long OUTDATED_MILLIS = 2_000;
 
     /** How long to wait for the end of a run if the roster does not know its node. */

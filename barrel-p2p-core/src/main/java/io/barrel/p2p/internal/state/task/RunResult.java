@@ -17,7 +17,7 @@ public record RunResult(Kind kind, String error) {
      */
     public static final RunResult REQUEUED = new RunResult(Kind.REQUEUED, "");
 
-    /** The run failed before the application's code was entered. It does not count either, and is repeated after a backoff. */
+    /** The run failed before entering application code. It does not count either, and is repeated after a backoff. */
     public static final RunResult NOT_STARTED = new RunResult(Kind.REQUEUED, "it could not start");
 
     private static final int MAX_ERROR_LENGTH = 500;

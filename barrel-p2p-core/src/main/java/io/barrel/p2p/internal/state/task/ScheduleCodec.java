@@ -218,8 +218,8 @@ public final class ScheduleCodec {
     }
 
     /**
-     * When all nodes forget or archive a valid entry, in milliseconds since 1970; 0 for never. Reads nothing else, because it is
-     * asked often.
+     * When all nodes forget or archive a valid entry, in milliseconds since 1970; 0 for never. Reads nothing else,
+     * because it is asked often.
      */
     public static long forgottenFrom(ReplicaEntry entry) {
         ByteString bytes = entry.value();

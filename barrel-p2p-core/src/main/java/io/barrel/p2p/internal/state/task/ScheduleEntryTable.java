@@ -29,8 +29,8 @@ public final class ScheduleEntryTable {
     public static final long MARGIN_MILLIS = 86_400_000L;
 
     /**
-     * If all work is leased, the end of an occurrence takes this many steps. So it wins over an unfinished attempt that a
-     * former holder stores late.
+     * If all work is leased, the end of an occurrence takes this many steps. So it wins over an unfinished attempt that
+     * a former holder stores late.
      */
     private static final int FINISHING_STEPS = 8;
 

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the jobs, or the reminders of one topic, whose seats this node holds: starts the occurrences that are due, and
- * retries what other nodes did not finish. Without the seat, it starts the attempts that are assigned to this node. It
- * moves the replicated state through {@link JobState.Phase}, and has a {@link TaskRun} for each attempt here. On the loop.
+ * Runs the jobs, or the reminders of one topic, whose seats this node holds: starts due occurrences, and retries what
+ * other nodes did not finish. Without the seat, it starts the attempts assigned to this node. It moves the replicated
+ * state through {@link JobState.Phase}, and has a {@link TaskRun} for each attempt here. On the loop.
  */
 public final class TaskRunner {
 

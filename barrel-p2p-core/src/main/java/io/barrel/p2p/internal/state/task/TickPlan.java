@@ -118,8 +118,8 @@ public record TickPlan(long previous, long run, long following, int missed) {
     }
 
     /**
-     * The first time of a recurrence after another; 0 if no more follow. A time that lies too far ahead to be written is
-     * none: some programs mean "never" by it.
+     * The first time of a recurrence after another; 0 if no more follow. A time that lies too far ahead to be written
+     * is none: some programs mean "never" by it.
      *
      * @throws IllegalStateException if the recurrence returns a time that does not lie after the given one
      */

@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system on which everything dies at one step. A machine that loses its power keeps any of the changes that were not
- * forced and loses the others, independently of their order. Nothing is really forced, which makes the tests fast.
+ * A file system on which everything dies at one step. A machine that loses its power keeps any of the changes that were
+ * not forced and loses the others, independently of their order. Nothing is really forced, which makes the tests fast.
  */
 public final class CrashingFileOperations implements FileOperations {
 

@@ -22,9 +22,9 @@ class AbandonedDialTests {
     private static final int BUSY_THREADS = 4 * Runtime.getRuntime().availableProcessors();
 
     /**
-     * The wrong moment is when the QUIC handshake ends, of which a starved machine has many: the codec may then send forever, or send
-     * a goodbye that the peer cannot read. The peer would wait for a message until its timeout, and report a failed
-     * authentication.
+     * The wrong moment is when the QUIC handshake ends, of which a starved machine has many: the codec may then send
+     * forever, or send a goodbye that the peer cannot read. The peer would wait for a message until its timeout, and
+     * report a failed authentication.
      */
     @Test
     void dialAbandonedInTheMidstOfTheQuicHandshakeLeavesTheLoopAliveAndThePeerInformed() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Work that somebody with a key and the cookie gives the node: messages to nobody, replies he does not read, routes, packets. */
+/** Work that an authenticated peer gives the node: messages to nobody, replies he does not read, routes, packets. */
 @Tag("long")
 class ExhaustionAttackTests {
 

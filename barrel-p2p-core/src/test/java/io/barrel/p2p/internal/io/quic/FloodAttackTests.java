@@ -22,7 +22,7 @@ class FloodAttackTests {
     private static final int MAX_PENDING = 16;
     private static final int RETRY_ABOVE = 4;
 
-    /** RFC 9000, section 8.1: what an address that has proved nothing may be sent, in multiples of what came from it. */
+    /** RFC 9000, section 8.1: what an unvalidated address may be sent, in multiples of what came from it. */
     private static final double AMPLIFICATION = 3;
 
     private static final int PACKETS = 4_000;

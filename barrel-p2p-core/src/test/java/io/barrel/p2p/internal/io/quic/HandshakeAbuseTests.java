@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Peers with a wrong clock, without haste, or without respect for the protocol, before and after they are authenticated. */
+/** Peers that have a wrong clock, are slow or violate the protocol, before and after they are authenticated. */
 @Tag("long")
 @SuppressWarnings("FutureReturnValueIgnored")
 class HandshakeAbuseTests {

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Lengths that are too large, at each place where a peer sends one. Little or nothing of what is announced is ever sent: that the
- * connection ends all the same shows that the length alone was enough, and nothing waited for the rest.
+ * Lengths that are too large, at each place where a peer sends one. Little or nothing of what is announced is ever
+ * sent: that the connection ends all the same shows that the length alone was enough, and nothing waited for the rest.
  */
 @Tag("long")
 class LengthAttackTests {

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * One live node, a peer that calls it all the time, and those who attack it. Whatever they do, every call is answered, and when
- * they are gone the node has its one link, nothing pending and no file it should not have.
+ * One live node, a peer that calls it all the time, and those who attack it. Whatever they do, every call is answered,
+ * and when they are gone the node has its one link, nothing pending and no file it should not have.
  */
 final class LoadAttackFixture implements AutoCloseable {
 
@@ -172,7 +172,7 @@ final class LoadAttackFixture implements AutoCloseable {
         return caller;
     }
 
-    /** To be called after each attack: the attackers go, and what they leave behind is what that set of names had pinned. */
+    /** Call after each attack: the attackers go, and what they leave behind is what that set of names had pinned. */
     void assertUnharmed(String... pinned) {
         caller.awaitMore(CALLS);
         connections.forEach(RawConnection::close);

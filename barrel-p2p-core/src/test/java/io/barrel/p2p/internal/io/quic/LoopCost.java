@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a flood costs the node's one loop, in processor time, and those whom it serves meanwhile. Kept as evidence, not judged. */
+/** What a flood costs the node's one loop, in CPU time, and its clients meanwhile. Kept as evidence, not judged. */
 final class LoopCost {
 
     private static final Path EVIDENCE = Path.of("target", "attacks.csv");
@@ -38,7 +38,7 @@ final class LoopCost {
         return new LoopCost(fixture, attack);
     }
 
-    /** Keeps the sender a little ahead of the loop, so that the loop is never without work and hardly a packet is lost. */
+    /** Keeps the sender a little ahead of the loop, so that the loop is never idle and hardly a packet is lost. */
     void awaitHandled(long sent) {
         awaitHandled(sent, AHEAD);
     }

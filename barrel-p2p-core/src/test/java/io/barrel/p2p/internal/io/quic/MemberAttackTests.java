@@ -80,7 +80,10 @@ class MemberAttackTests {
         events.clear();
     }
 
-    /** ALIVE, LEFT, SUSPECT and DEAD of the friend: only it may send the first two, the others claim to come from the node. */
+    /**
+     * ALIVE, LEFT, SUSPECT and DEAD of the friend: only it may send the first two, the others claim to come from the
+     * node.
+     */
     @ParameterizedTest
     @CsvSource({"0, 900, ", "3, 0, ", "1, 0, victim@test", "2, 0, victim@test"})
     void memberUpdateInTheNameOfAnotherIsRefused(int rank, int refutation, @Nullable String accuser) {

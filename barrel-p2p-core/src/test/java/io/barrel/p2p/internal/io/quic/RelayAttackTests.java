@@ -155,7 +155,7 @@ class RelayAttackTests {
         assertThat(fixture.warnings()).isEmpty();
     }
 
-    /** Passes the authentication streams on between the node that dials {@code front} and the server that {@code back} dials. */
+    /** Relays authentication streams between the node that dials {@code front} and the server {@code back} dials. */
     private static PeerAddress relay(RawPeer front, RawPeer back, PeerAddress server) {
         return front.listen(victim -> {
             RawConnection target = back.dial(server);

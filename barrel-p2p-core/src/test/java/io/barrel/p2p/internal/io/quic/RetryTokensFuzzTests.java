@@ -18,7 +18,7 @@ class RetryTokensFuzzTests {
     private long now = 1_000_000_000_000L;
     private final RetryTokens tokens = new RetryTokens(0, 9, () -> 1, () -> now, () -> {});
 
-    /** Nobody but the server makes a token: neither from nothing nor from one of another time, address or connection. */
+    /** Nobody can forge a token: neither from nothing nor from one of another time, address or connection. */
     @FuzzTest
     void onlyTheTokenItselfIsValid(FuzzedDataProvider data) {
         // One object of the class gets every input, and the clock goes on.

@@ -26,7 +26,7 @@ class SlowAttackTests {
     /** HELLO, CHALLENGE, RESPONSE, OK, COOKIE, PROOF, SESSION. */
     private static final int MESSAGES = 7;
 
-    /** Too slow for the shortest messages, OK and COOKIE, to end within the budget if each of their bytes takes so long. */
+    /** Too slow for the shortest messages, OK and COOKIE, to end within the budget if each byte takes so long. */
     private static final long DRIP_MILLIS = 900;
 
     private static final Duration BUDGET = Duration.ofSeconds(3);

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries datagrams between one client and one server and drops those a rule names. As a firewall or NAT would, it lets in
- * only what comes from the very address of the server.
+ * Carries datagrams between one client and one server and drops those a rule names. As a firewall or NAT would, it lets
+ * in only what comes from the very address of the server.
  */
 public final class UdpRelay implements AutoCloseable {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A dialler closes a connection while it lacks HANDSHAKE_DONE, and its probe timeout (RFC 9002, section 6.2) is overdue. */
+/** A dialler closes a connection without HANDSHAKE_DONE, and its probe timeout (RFC 9002, section 6.2) is overdue. */
 @SuppressWarnings("FutureReturnValueIgnored") // the handlers pass their promises on
 class UnconfirmedCloseTests {
 
@@ -130,7 +130,7 @@ class UnconfirmedCloseTests {
 
     private final class FaultyPath extends ChannelDuplexHandler {
 
-        /** Corrupts 1-RTT packets. They are not dropped, because the codec only notices the end of its handshake when it reads. */
+        /** Corrupts 1-RTT packets. They are not dropped, as the codec only notices its handshake's end on a read. */
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object packet) {
             ByteBuf bytes = ((DatagramPacket) packet).content();

@@ -80,8 +80,8 @@ class HandshakeMachineFuzzTests {
     }
 
     /**
-     * Two honest ends, and one between them who cuts, drops, changes, repeats and puts in. The session is not signed: that nobody is
-     * between the ends of a connection is proved before it comes.
+     * Two honest ends, and one between them who cuts, drops, changes, repeats and puts in. The session is not signed:
+     * that nobody is between the ends of a connection is proved before it comes.
      */
     @FuzzTest
     void endsAgreeOrFail(FuzzedDataProvider data) {

@@ -241,7 +241,7 @@ class RotationCrashTests {
         assertThat(deaths).hasValueGreaterThan(100);
     }
 
-    /** Dies in the rotation at a step and then in the recovery at every step; false if the rotation has no such step. */
+    /** Dies in the rotation at a step then in the recovery at every step; false if the rotation has no such step. */
     private boolean dieTwice(Rotation rotation, Death death, int step, AtomicInteger deaths) throws IOException {
         for (int recoveryStep = 0; ; recoveryStep++) {
             Path data = fresh();

@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every format and value that people write, in the forms in which editors, spreadsheets and secrets keep it: docs/reference/configuration.md. */
+/**
+ * Every format and value that people write, in the forms in which editors, spreadsheets and secrets keep it:
+ * docs/reference/configuration.md.
+ */
 class WrittenFormsTests {
 
     private static final NodeId NODE = NodeId.of("orders@host-1");

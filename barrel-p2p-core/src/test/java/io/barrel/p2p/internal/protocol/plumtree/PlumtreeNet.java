@@ -16,8 +16,8 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 
 /**
- * Machines on a random connected graph, whose messages arrive in a random order, but in order on each link. Links fail and
- * come back, and what was on them is lost.
+ * Machines on a random connected graph, whose messages arrive in a random order, but in order on each link. Links fail
+ * and come back, and what was on them is lost.
  */
 final class PlumtreeNet {
 

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 
-/** Routers whose messages arrive in order, at once; who can reach whom, and who is linked with whom, is a matter of choice. */
+/** Routers whose messages arrive in order, at once; who can reach whom, and who is linked with whom, is up to tests. */
 final class RouterNet {
 
     final Map<NodeId, Router> routers = new LinkedHashMap<>();

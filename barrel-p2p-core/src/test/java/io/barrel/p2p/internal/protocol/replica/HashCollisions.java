@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keys of one hash, as somebody who knows XXH3 makes them: the first eight bytes cancel its secret, so that the product they are a factor
- * of is 0 whatever follows.
+ * Keys of one hash, as somebody who knows XXH3 makes them: the first eight bytes cancel its secret, so that the product
+ * they are a factor of is 0 whatever follows.
  */
 final class HashCollisions {
 

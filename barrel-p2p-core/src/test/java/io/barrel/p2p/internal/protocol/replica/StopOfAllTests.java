@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * All nodes are off for days, and start again one after the other with their disks. What was removed does not come back,
- * and what was written is not lost.
+ * All nodes are off for days, and start again one after the other with their disks. What was removed does not come
+ * back, and what was written is not lost.
  */
 @Tag("long")
 class StopOfAllTests {
@@ -173,8 +173,8 @@ class StopOfAllTests {
     }
 
     /**
-     * A computer without a battery begins with an earlier time, until it gets the right one. That may be before or after
-     * the node last met others.
+     * A computer without a battery begins with an earlier time, until it gets the right one. That may be before or
+     * after the node last met others.
      */
     @ParameterizedTest
     @ValueSource(ints = {11, 15})

@@ -53,7 +53,7 @@ class DeadlineWheelTests {
         assertThat(late).hasSize(2);
     }
 
-    /** Adding, removing and letting time pass in any order: late are those whose time is up, each once, within a tick. */
+    /** Adding, removing and letting time pass in any order: late are those overdue, each once, within a tick. */
     @Property(tries = 200)
     void exactlyTheOverdueCallsExpire(Inputs inputs) {
         long seed = inputs.nextLong();

@@ -270,7 +270,7 @@ class ExchangeMemoryTests {
         assertThat(b.handled).hasSize(1);
     }
 
-    /** A link is closed if the other node is silent for 5 s while it owes a receipt, or if either node does not use it. */
+    /** A link is closed if the peer is silent for 5 s while it owes a receipt, or if either node does not use it. */
     @Test
     void linkIsInUseWhileMessagesWaitForMemory() {
         long all = b.memory.received().max();

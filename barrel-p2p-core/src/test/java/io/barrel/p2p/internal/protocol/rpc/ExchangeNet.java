@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges of some nodes over links that keep the order of a lane and nothing else, and lose what is on them when they end. */
+/** Exchanges of some nodes over links that keep only the order of a lane, and lose what is on them when they end. */
 final class ExchangeNet {
 
     static final int LANES = 4;

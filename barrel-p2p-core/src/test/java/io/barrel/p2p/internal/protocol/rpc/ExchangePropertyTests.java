@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Links come and go at any moment: each message is handled once, in order, and each call ends. Several are sent at the same moment, so that
- * they go together, and one of the nodes may know no runs.
+ * Links come and go at any moment: each message is handled once, in order, and each call ends. Several are sent at the
+ * same moment, so that they go together, and one of the nodes may know no runs.
  */
 class ExchangePropertyTests {
 

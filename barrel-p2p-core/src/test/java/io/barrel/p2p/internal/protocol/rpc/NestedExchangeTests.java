@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Handlers that ask others: no matter which node asks which, none waits for ever, and what one sends keeps its order. */
+/** Handlers that ask others: whichever node asks which, none waits forever, and what one sends keeps its order. */
 class NestedExchangeTests {
 
     private static final String ADDRESS = "ask";
@@ -226,7 +226,7 @@ class NestedExchangeTests {
         assertThat(asking.lastStarted).hasSizeLessThan(50);
     }
 
-    /** Two handlers, one after the other, pass on what they get and do not wait: who gets it has it in order, though it asks somebody. */
+    /** Two chained handlers forward what they get at once: who gets it has it in order, though it asks somebody. */
     @Test
     void forwardedMessagesKeepTheirOrder() {
         Asking asking = new Asking(1, 3);

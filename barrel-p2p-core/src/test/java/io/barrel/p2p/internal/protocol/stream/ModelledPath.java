@@ -8,9 +8,9 @@ import java.util.PriorityQueue;
 import java.util.function.IntSupplier;
 
 /**
- * A stream that carries as much as it can over a path with a speed, a delay and a queue, in virtual time. What is sent faster than
- * the path carries it waits in the queue, as in the buffer of a UDP socket, and so would a small message that is sent then. All
- * times are in microseconds.
+ * A stream that carries as much as it can over a path with a speed, a delay and a queue, in virtual time. What is sent
+ * faster than the path carries it waits in the queue, as in the buffer of a UDP socket, and so would a small message
+ * that is sent then. All times are in microseconds.
  */
 final class ModelledPath {
 

@@ -127,7 +127,7 @@ class RosterLifecycleTests extends RosterFixture {
         assertThat(self.broadcastEntries(self.id, MemberStatus.ALIVE)).hasSize(1);
     }
 
-    /** Others accuse it too while nobody can be reached: when the member is reached after all, that is still to be decided. */
+    /** Others accuse it too while nobody can be reached: when the member is reached after all, that is still open. */
     @Test
     void suspicionReceivedWhileAMemberWasPresumedDeadIsDecidedToo() {
         know();
@@ -314,7 +314,7 @@ class RosterLifecycleTests extends RosterFixture {
         shuffled.forEach(entry -> node.deliver(entry.node(), entry));
     }
 
-    /** Whatever is gossiped about a member, the application sees its incarnations in order, each ended before the next. */
+    /** Whatever is said about a member, the application sees its incarnations in order, each ended before the next. */
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18})
     void upAndDownAlternate(long seed) {

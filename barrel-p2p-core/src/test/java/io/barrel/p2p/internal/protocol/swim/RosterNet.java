@@ -30,8 +30,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Rosters, the links between them and what travels under virtual time. A broadcast reaches, once and intact, every node that a path
- * of links leads to; every message goes through the codec. A link to a node that is dead or held up for longer than {@link #IDLE} is lost.
+ * Rosters, the links between them and what travels under virtual time. A broadcast reaches, once and intact, every node
+ * that a path of links leads to; every message goes through the codec. A link to a node that is dead or held up for
+ * longer than {@link #IDLE} is lost.
  */
 final class RosterNet {
 

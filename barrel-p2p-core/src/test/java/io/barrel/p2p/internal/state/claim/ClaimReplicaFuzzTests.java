@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Others claim what they like, in their name and in that of others, while members come and go and time passes by leaps. */
+/** Others claim what they like, in their name and in that of others, while members come and go and time jumps. */
 class ClaimReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

@@ -12,7 +12,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param enabled whether peers prove an Ed25519 identity
  * @param trustMode what happens to a peer without a pin: {@code tofu} or {@code strict}
- * @param keySuccession what happens to a peer whose new key is signed by the pinned one: {@code accept} or {@code reject}
+ * @param keySuccession how to treat a peer whose new key is signed by the pinned one: {@code accept} or {@code reject}
  * @param trustedPeers number of pins
  * @param attempts handshakes since the start
  * @param failures failed handshakes since the start by reason

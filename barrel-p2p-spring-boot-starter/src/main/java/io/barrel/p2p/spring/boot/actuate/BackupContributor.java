@@ -84,7 +84,7 @@ final class BackupContributor implements EndpointContributor {
         return file.path().toAbsolutePath().toString();
     }
 
-    /** A download is written to a file first, so that a failure gets an HTTP status and a slow client holds no entries in the heap. */
+    /** A download is spooled to a file, so a failure gets a status and a slow client holds no entries in memory. */
     private OperationResponseBody export(OperationCall call) {
         call.allow(FILE, REMOVALS, MARKS, SAVE);
         String from = given(call, FILE);

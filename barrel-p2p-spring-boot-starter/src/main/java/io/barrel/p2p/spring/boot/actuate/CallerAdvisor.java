@@ -8,7 +8,7 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvoker;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 
-/** Records in the audit who calls an operation. A method parameter for the caller would make Spring Boot require a request body. */
+/** Audits who calls an operation. A method parameter for the caller would make Spring Boot require a request body. */
 final class CallerAdvisor implements OperationInvokerAdvisor {
 
     private final OperationAudit audit;

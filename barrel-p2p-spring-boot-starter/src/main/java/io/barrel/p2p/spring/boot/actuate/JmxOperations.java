@@ -29,8 +29,8 @@ import org.springframework.boot.actuate.endpoint.jmx.JmxOperation;
 import org.springframework.boot.actuate.endpoint.jmx.JmxOperationParameter;
 
 /**
- * Adds the {@link EndpointOperations} to the {@code p2p} endpoint over JMX. Spring Boot accepts one extension for each endpoint, with a
- * method for each operation, but here each capability adds its own operations.
+ * Adds the {@link EndpointOperations} to the {@code p2p} endpoint over JMX. Spring Boot accepts one extension for each
+ * endpoint, with a method for each operation, but here each capability adds its own operations.
  */
 final class JmxOperations implements BeanPostProcessor {
 

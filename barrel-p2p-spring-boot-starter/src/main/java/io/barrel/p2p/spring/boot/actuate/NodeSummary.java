@@ -8,7 +8,7 @@ import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 
-/** Summary of the node: the node itself, a line for each capability, and the access that the endpoint allows. Any thread. */
+/** Summary of the node: the node itself, a line per capability, and the access that the endpoint allows. Any thread. */
 final class NodeSummary {
 
     private final BarrelP2p node;

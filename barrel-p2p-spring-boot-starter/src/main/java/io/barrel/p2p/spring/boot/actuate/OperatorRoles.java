@@ -16,8 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 
 /**
- * The roles whose users may operate the node over HTTP. Refuses all other users, even if the application's own rules allow them; does not
- * apply to JMX. Any thread.
+ * The roles whose users may operate the node over HTTP. Refuses all other users, even if the application's own rules
+ * allow them; does not apply to JMX. Any thread.
  */
 class OperatorRoles implements OperationInvokerAdvisor {
 

@@ -18,8 +18,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.util.MimeType;
 
 /**
- * Serves the console's page and the files that it loads: those listed here and no others. The page refers to them relative to the
- * endpoint's own path, so that it works with any base path and port. Any thread.
+ * Serves the console's page and the files that it loads: those listed here and no others. The page refers to them
+ * relative to the endpoint's own path, so that it works with any base path and port. Any thread.
  */
 @ImportRuntimeHints(P2pConsole.Hints.class)
 class P2pConsole {

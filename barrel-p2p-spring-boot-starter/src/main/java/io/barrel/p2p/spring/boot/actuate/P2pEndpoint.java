@@ -16,8 +16,9 @@ import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The {@code p2p} endpoint. Read-only unless {@code management.endpoint.p2p.access=unrestricted}. {@link EndpointContributor}s add
- * everything except the summary: {@link P2pEndpointWebExtension} finds their operations by path, {@link JmxOperations} lists them by name.
+ * The {@code p2p} endpoint. Read-only unless {@code management.endpoint.p2p.access=unrestricted}.
+ * {@link EndpointContributor}s add everything except the summary: {@link P2pEndpointWebExtension} finds their
+ * operations by path, {@link JmxOperations} lists them by name.
  */
 @RegisterReflectionForBinding({NodeDescriptor.class, FailureDescriptor.class})
 @Endpoint(id = "p2p", defaultAccess = Access.READ_ONLY)

@@ -35,8 +35,8 @@ class P2pEndpointWebExtension {
     private final TargetNode target;
 
     /**
-     * Creates an extension for the given operations. The roles decide which access the summary shows to a caller; the console is the page
-     * for browsers.
+     * Creates an extension for the given operations. The roles decide which access the summary shows to a caller; the
+     * console is the page for browsers.
      */
     P2pEndpointWebExtension(
             NodeSummary summary,
@@ -51,7 +51,7 @@ class P2pEndpointWebExtension {
         this.target = target;
     }
 
-    /** {@code GET /p2p} for clients that prefer HTML. All others, also those without a preference, get {@link #summary}. */
+    /** {@code GET /p2p} for clients that prefer HTML. All others, also without a preference, get {@link #summary}. */
     @ReadOperation(produces = "text/html;q=0.5")
     public WebEndpointResponse<Object> page() {
         return console.page();

@@ -10,7 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 
-/** What the {@code p2p} endpoint needs of the web server that serves the actuator, whether or not that is the one of the application. */
+/** What the {@code p2p} endpoint needs of the web server that serves the actuator, be it the application's or not. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnClass(Filter.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)

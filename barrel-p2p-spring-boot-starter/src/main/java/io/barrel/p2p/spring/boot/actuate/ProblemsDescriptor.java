@@ -13,7 +13,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param severity the worst of the problems; {@code ok} if there is none
  * @param total how many there are
- * @param problems errors first, then by code and name; at most {@value #LIMIT} of each code, so that one kind does not displace others
+ * @param problems errors first, then by code and name; at most {@value #LIMIT} per code, so that none displaces others
  * @param advice what is not a problem, or not yet, in the same form; no count includes it
  * @param acknowledged those that the other components leave out, in the same form
  */

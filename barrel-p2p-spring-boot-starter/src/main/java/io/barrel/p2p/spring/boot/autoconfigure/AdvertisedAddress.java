@@ -7,8 +7,8 @@ import io.barrel.p2p.wire.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code advertise-address}: {@code host} or {@code host:port}. An IPv6 address needs brackets if a port follows; otherwise they are
- * optional.
+ * Reads {@code advertise-address}: {@code host} or {@code host:port}. An IPv6 address needs brackets if a port follows;
+ * otherwise they are optional.
  *
  * @param host null if nothing is set; the core checks its form
  * @param port 0 if none is written

@@ -26,8 +26,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
- * Publishes the events of the node to the listeners of a child context without auto-configuration, until it closes. Beans that a parent
- * context has too, as when both scan the same package, get the events only there.
+ * Publishes the events of the node to the listeners of a child context without auto-configuration, until it closes.
+ * Beans that a parent context has too, as when both scan the same package, get the events only there.
  */
 final class ChildContextEvents implements DisposableBean {
 

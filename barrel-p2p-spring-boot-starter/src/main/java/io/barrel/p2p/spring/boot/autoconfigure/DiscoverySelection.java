@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.springframework.beans.factory.ListableBeanFactory;
 
-/** Creates the backends that {@code discovery.backends} lists. A bean replaces the built-in backend of the same name. */
+/** Creates the backends that {@code discovery.backends} lists. A bean replaces the built-in backend of its name. */
 final class DiscoverySelection {
 
     private static final List<String> BUILT_IN = List.of("static", "file", "dns");
@@ -28,7 +28,7 @@ final class DiscoverySelection {
     /**
      * The backends in the order of the property; a built-in one without contacts, names or files is left out.
      *
-     * @throws InvalidConfigurationException if a name is neither that of a built-in backend nor that of a bean, or a contact cannot be read
+     * @throws InvalidConfigurationException if a name is neither a built-in backend nor a bean, or a contact is invalid
      */
     List<DiscoveryBackend> select(DiscoveryProperties properties) {
         List<String> names = properties.backends();

@@ -36,8 +36,8 @@ final class JdbcDiscoveryConfiguration {
     }
 
     /**
-     * Has no order, so it adds the backend to those that properties and the application's customizers have set. It reads
-     * the switch again, because Spring tests may turn it off after conditions are evaluated.
+     * Has no order, so it adds the backend to those that properties and the application's customizers have set. It
+     * reads the switch again, because Spring tests may turn it off after conditions are evaluated.
      */
     @Bean
     BarrelP2pCustomizer p2pJdbcDiscoveryCustomizer(JdbcDiscovery table, JdbcProperties properties) {

@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
-/** Creates or checks the tables of the enabled parts: after the application's migrations, and before the node starts. */
+/** Creates or checks the tables of the enabled parts: after the application's migrations and before the node starts. */
 final class JdbcSchemaInitializer implements SmartInitializingSingleton {
 
     private final Database database;
     private final JdbcProperties properties;
     private final boolean grantsLeases;
 
-    /** Creates an initializer; {@code grantsLeases} is false if that part is off, or the application has another arbiter. */
+    /** Creates an initializer; {@code grantsLeases} is false if that part is off, or there is another arbiter. */
     JdbcSchemaInitializer(Database database, JdbcProperties properties, boolean grantsLeases) {
         this.database = database;
         this.properties = properties;

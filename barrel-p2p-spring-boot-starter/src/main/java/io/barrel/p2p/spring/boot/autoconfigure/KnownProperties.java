@@ -26,8 +26,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * The properties below {@code barrel.p2p}, read from the records that they are bound to: those of all auto-configurations of the starter,
- * also of those that this application does not use.
+ * The properties below {@code barrel.p2p}, read from the records that they are bound to: those of all
+ * auto-configurations of the starter, also of those that this application does not use.
  */
 final class KnownProperties {
 

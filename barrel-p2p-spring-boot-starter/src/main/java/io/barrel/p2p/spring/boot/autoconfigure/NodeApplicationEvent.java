@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.PayloadApplicationEvent;
 
 /**
- * The application event that carries an event of the node, and remembers which listener methods have been called for it.
+ * The application event that carries a node event, and remembers which listener methods have been called for it.
  *
  * @param <T> the type of the node's event
  */

@@ -13,9 +13,9 @@ import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
 
 /**
- * Creates listeners for {@link EventListener} methods, instead of Spring's default factory. If a listener throws on an event of the node,
- * the exception is logged and the listeners after it are still called, with any multicaster. On other events the exception is thrown as
- * usual.
+ * Creates listeners for {@link EventListener} methods, instead of Spring's default factory. If a listener throws on an
+ * event of the node, the exception is logged and the listeners after it are still called, with any multicaster. On
+ * other events the exception is thrown as usual.
  */
 final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
 

@@ -5,10 +5,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
-/** Publishes events of the node to the listeners of a context without auto-configuration. Each listener is called, even if one before it throws. */
+/** Publishes node events in a context without auto-configuration. Each listener is called, even if another throws. */
 final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
 
-    /** Creates a multicaster for all listeners of a context, including those that are only created by their first event. */
+    /** Creates a multicaster for all listeners of a context, including those only created by their first event. */
     static NodeEventMulticaster of(AbstractApplicationContext context) {
         NodeEventMulticaster listeners = new NodeEventMulticaster();
         listeners.setBeanFactory(context.getBeanFactory());

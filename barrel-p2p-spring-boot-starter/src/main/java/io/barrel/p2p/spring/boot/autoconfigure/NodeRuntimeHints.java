@@ -11,8 +11,9 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.validation.beanvalidation.MethodValidationAdapter;
 
 /**
- * Hints for native images: the resources and classes that are found by name. These are the library's version, the list of
- * auto-configurations, the random number generator, what Spring makes of several keys of a cache, and transactions and validation if the application has them.
+ * Hints for native images: the resources and classes that are found by name. These are the library's version, the list
+ * of auto-configurations, the random number generator, what Spring makes of several keys of a cache, and transactions
+ * and validation if the application has them.
  */
 final class NodeRuntimeHints implements RuntimeHintsRegistrar {
 

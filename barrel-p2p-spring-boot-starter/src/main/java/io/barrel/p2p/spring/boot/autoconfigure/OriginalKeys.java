@@ -10,8 +10,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Restores the keys of a map property as they were written. Binding drops all characters that a property name may not have, so that {@code
- * größe} becomes {@code gre} and {@code team:name} {@code teamname}, unless it is in brackets.
+ * Restores the keys of a map property as they were written. Binding drops all characters that a property name may not
+ * have, so that {@code größe} becomes {@code gre} and {@code team:name} {@code teamname}, unless it is in brackets.
  */
 final class OriginalKeys {
 

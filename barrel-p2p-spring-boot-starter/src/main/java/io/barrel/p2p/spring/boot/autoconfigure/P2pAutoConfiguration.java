@@ -40,8 +40,8 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.StringUtils;
 
 /**
- * Auto-configuration of a node: its configuration from {@code barrel.p2p.*}, the node and its parts as beans, its start and
- * stop, and its events as application events. {@code barrel.p2p.enabled=false} turns all of it off.
+ * Auto-configuration of a node: its configuration from {@code barrel.p2p.*}, the node and its parts as beans, its start
+ * and stop, and its events as application events. {@code barrel.p2p.enabled=false} turns all of it off.
  */
 @AutoConfiguration
 @EnableConfigurationProperties({P2pProperties.class, ProblemProperties.class})

@@ -19,7 +19,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
-/** Auto-configuration of the {@code p2p} endpoint over HTTP and JMX, its audit events, and the masking of the cookie in other endpoints. */
+/** Configures the {@code p2p} endpoint over HTTP and JMX, its audit events, and cookie masking in other endpoints. */
 @AutoConfiguration(
         after = P2pAutoConfiguration.class,
         beforeName = {

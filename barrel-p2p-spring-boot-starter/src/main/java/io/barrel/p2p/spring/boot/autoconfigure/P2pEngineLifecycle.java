@@ -6,8 +6,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
- * Starts the node before the task executors and the web server, and stops it after them, so that work which they finish during the shutdown
- * can still call the cluster, and the hand-over of maps and reminders includes its writes.
+ * Starts the node before the task executors and the web server, and stops it after them, so that work which they finish
+ * during the shutdown can still call the cluster, and the hand-over of maps and reminders includes its writes.
  */
 final class P2pEngineLifecycle implements SmartLifecycle {
 

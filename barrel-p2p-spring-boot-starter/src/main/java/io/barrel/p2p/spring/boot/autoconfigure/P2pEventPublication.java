@@ -16,8 +16,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Publishes every event of the node as an application event, in order, on the node's dispatcher thread: in the context that has the node,
- * in its parents, as Spring does, and also in each child context.
+ * Publishes every event of the node as an application event, in order, on the node's dispatcher thread: in the context
+ * that has the node, in its parents, as Spring does, and also in each child context.
  */
 final class P2pEventPublication
         implements SmartInitializingSingleton, ApplicationListener<ContextRefreshedEvent>, DisposableBean {
@@ -35,7 +35,7 @@ final class P2pEventPublication
         this.methods = methods;
     }
 
-    /** Subscribes when all listeners are known. Because this bean implements the interface, Spring also creates it when beans are lazy. */
+    /** Subscribes when all listeners are known. The interface makes Spring create it even when beans are lazy. */
     @Override
     public void afterSingletonsInstantiated() {
         ApplicationEventMulticaster multicaster = context.getBean(
@@ -45,7 +45,7 @@ final class P2pEventPublication
         subscription = node.subscribe(NodeEvent.class, event -> publish(event, multicaster, parent));
     }
 
-    /** Called when this context or a child context has started. A child without auto-configuration gets the events from here. */
+    /** Called when this or a child context has started. A child without auto-configuration gets events from here. */
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
         if (event.getApplicationContext() instanceof AbstractApplicationContext child
@@ -78,7 +78,7 @@ final class P2pEventPublication
         publishToAncestors(carrier, parent);
     }
 
-    /** Publishes in a parent and in all contexts above it. Contexts that define their own event multicaster use that. */
+    /** Publishes in a parent and in all contexts above it. Contexts with their own event multicaster use that. */
     private static void publishToAncestors(NodeApplicationEvent<?> event, @Nullable ApplicationContext parent) {
         if (parent instanceof AbstractApplicationContext plain
                 && !plain.containsBeanDefinition(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)) {

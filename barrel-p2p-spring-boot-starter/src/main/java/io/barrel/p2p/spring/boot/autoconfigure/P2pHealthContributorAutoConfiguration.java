@@ -17,8 +17,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Auto-configuration of the {@code p2p} health indicator. An application without a node has one too, because an application does not start
- * if a health group names an indicator that does not exist.
+ * Auto-configuration of the {@code p2p} health indicator. An application without a node has one too, because an
+ * application does not start if a health group names an indicator that does not exist.
  */
 @AutoConfiguration(after = P2pAutoConfiguration.class)
 @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})

@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.ClassUtils;
 
-/** Auto-configuration of what the cluster keeps in the application's database, with {@code barrel.p2p.jdbc.enabled=true}. */
+/** Auto-configures what the cluster keeps in the application's database, with {@code barrel.p2p.jdbc.enabled=true}. */
 @AutoConfiguration(after = {P2pAutoConfiguration.class, P2pCapabilitiesAutoConfiguration.class})
 @ConditionalOnSwitch(value = "barrel.p2p.jdbc.enabled", byDefault = false)
 @ConditionalOnBean(P2pProperties.class)

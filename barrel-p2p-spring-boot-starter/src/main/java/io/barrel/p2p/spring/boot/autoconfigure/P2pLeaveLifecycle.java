@@ -18,13 +18,14 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still finishes requests. Work exclusive to this node is
- * drained first, because another node takes it over as soon as this one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That bean also starts
- * the node; this one only remembers that the node has to leave.
+ * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still
+ * finishes requests. Work exclusive to this node is drained first, because another node takes it over as soon as this
+ * one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That bean also starts the node; this
+ * one only remembers that the node has to leave.
  */
 final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 
-    /** Above the graceful shutdown of the web server, at {@code DEFAULT_PHASE - 1024}: the highest phase stops first. */
+    /** Above the web server's graceful shutdown, at {@code DEFAULT_PHASE - 1024}: the highest phase stops first. */
     static final int PHASE = SmartLifecycle.DEFAULT_PHASE;
 
     private static final long LEAVE_MILLIS = 1_500;
@@ -105,7 +106,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
                 });
     }
 
-    /** The node enforces the deadline itself, so that partitions which were not released get {@code lost} before it leaves. */
+    /** The node enforces the deadline itself, so that unreleased partitions get {@code lost} before it leaves. */
     private CompletionStage<?> retire(long deadline) {
         long left = Math.max(MIN_RETIRE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
         return within(left + LOST_MILLIS, () -> node.retire(Duration.ofMillis(left)));

@@ -66,8 +66,8 @@ public final class P2pListenerAutoConfiguration {
     static class Json {
 
         /**
-         * Not defined if the application has its own converter or writer, because requests and replies should have the same format. Lazy,
-         * so that the mapper is resolved only where JSON is needed.
+         * Not defined if the application has its own converter or writer, because requests and replies should have the
+         * same format. Lazy, so that the mapper is resolved only where JSON is needed.
          */
         @Bean
         @Lazy

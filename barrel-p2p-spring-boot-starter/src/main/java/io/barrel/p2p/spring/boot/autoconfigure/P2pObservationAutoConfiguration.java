@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 
-/** Auto-configuration of observed broadcasts, messages and services in an application that has an observation registry. */
+/** Auto-configuration of observed broadcasts, messages and services in an application with an observation registry. */
 @AutoConfiguration(
         before = P2pAutoConfiguration.class,
         afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")

@@ -9,8 +9,8 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Keeps the other capabilities if an application excludes one by the name of its former auto-configuration. Spring Boot replaces that
- * name, and so excludes the whole of {@link P2pCapabilitiesAutoConfiguration}.
+ * Keeps the other capabilities if an application excludes one by the name of its former auto-configuration. Spring Boot
+ * replaces that name, and so excludes the whole of {@link P2pCapabilitiesAutoConfiguration}.
  */
 @MergedAutoConfiguration
 @Conditional(P2pPartialExclusionAutoConfiguration.OnExclusion.class)

@@ -91,10 +91,10 @@ public final class P2pWebAnnouncementAutoConfiguration {
     }
 
     /**
-     * In the phase that starts last and stops first, as does leaving the cluster. The node leaves after the endpoint is withdrawn, because
-     * a bean stops before the beans that it depends on; the web server stops after both.
+     * In the phase that starts last and stops first, as does leaving the cluster. The node leaves after the endpoint is
+     * withdrawn, because a bean stops before the beans that it depends on; the web server stops after both.
      *
-     * <p>A fallback, like the registration: if Eureka or another registry also has beans of these types, Spring Cloud uses theirs.
+     * <p>A fallback, like the registration: if another registry, such as Eureka, has such beans, theirs are used.
      */
     @Bean
     @Fallback

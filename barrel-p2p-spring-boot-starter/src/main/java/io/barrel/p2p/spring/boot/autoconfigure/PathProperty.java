@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ResourceUtils;
 
 /**
- * Reads paths from properties. A relative path is below the working directory; Spring's own conversion to {@link Path} would search the class path
- * first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
+ * Reads path properties. Relative ones are below the working directory; Spring's {@link Path} conversion would try the
+ * class path first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
  */
 final class PathProperty {
 
@@ -44,7 +44,7 @@ final class PathProperty {
         return text == null ? null : of(property, text);
     }
 
-    /** Warns if the data directory does not exist and there is a node's data on the class path, where release 1 could put it. */
+    /** Warns if the data directory is missing and a node's data is on the class path, where release 1 could put it. */
     static void warnOfClassPath(Path dataDir) {
         if (dataDir.isAbsolute() || Files.exists(dataDir)) {
             return;

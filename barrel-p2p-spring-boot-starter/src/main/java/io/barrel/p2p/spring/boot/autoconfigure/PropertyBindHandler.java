@@ -36,7 +36,7 @@ final class PropertyBindHandler extends AbstractBindHandler {
     private static final ConfigurationPropertyName PREVIOUS_COOKIES = PREFIX.append("previous-cookies");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}:]+)}");
 
-    /** A value in seconds that is read as milliseconds is a thousandth of what was meant. Below a fiftieth of the default, that is assumed. */
+    /** Seconds read as milliseconds are 1,000 times too short. Below a fiftieth of the default, that is assumed. */
     private static final int IMPLAUSIBLE = 50;
 
     private final PropertyResolver variables;
@@ -82,7 +82,7 @@ final class PropertyBindHandler extends AbstractBindHandler {
         }
     }
 
-    /** Otherwise the text of the placeholder itself would become the value, such as a cookie that anybody can read in the documentation. */
+    /** Otherwise the placeholder would become the value, such as a cookie anybody can read in the documentation. */
     private static InvalidConfigurationException notSet(String property, String text) {
         Matcher variable = VARIABLE.matcher(text);
         String name = variable.find() ? variable.group(1) : "…";
@@ -109,15 +109,15 @@ final class PropertyBindHandler extends AbstractBindHandler {
         return super.onSuccess(name, target, context, meant);
     }
 
-    /** Binding trims the elements of a comma-separated list, but white space counts in a secret. So text without a comma is taken unchanged. */
+    /** Binding trims list elements, but white space counts in a secret. So text without a comma is taken unchanged. */
     private Object secrets(String text, Object elements) {
         String one = variables.resolvePlaceholders(text);
         return one.indexOf(',') < 0 ? List.of(one) : elements;
     }
 
     /**
-     * Paths are bound as text, but code such as a {@code @DynamicPropertySource} may have set a {@link Path} object. YAML
-     * makes numbers of the booleans 0 and 1.
+     * Paths are bound as text, but code such as a {@code @DynamicPropertySource} may have set a {@link Path} object.
+     * YAML makes numbers of the booleans 0 and 1.
      */
     @Override
     public @Nullable Object onFailure(

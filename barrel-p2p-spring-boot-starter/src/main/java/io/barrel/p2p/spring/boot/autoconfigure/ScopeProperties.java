@@ -38,7 +38,7 @@ public record ScopeProperties(@Nullable String scope) {
         return Scope.of(application, application);
     }
 
-    /** Spring accepts any text as the name of an application, so one that a scope cannot have is changed, not refused. */
+    /** Spring accepts any text as an application name, so one that a scope cannot have is changed, not refused. */
     private static @Nullable String application(@Nullable String written) {
         String name = written == null ? "" : UserText.strip(written).replaceAll("\\p{Cc}", " ");
         if (name.length() <= Scope.MAX_NAME) {

@@ -11,8 +11,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Applies the settings of authentication and certificates. This is part of the node's own auto-configuration, because a node without its
- * cookie and trust mode would accept everybody.
+ * Applies the settings of authentication and certificates. This is part of the node's own auto-configuration, because a
+ * node without its cookie and trust mode would accept everybody.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({AuthProperties.class, TlsProperties.class})

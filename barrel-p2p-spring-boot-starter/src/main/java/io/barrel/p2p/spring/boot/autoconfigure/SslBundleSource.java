@@ -23,7 +23,7 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
-/** Takes the TLS certificate of a node from an SSL bundle: the key entry of its key store, without the chain, which peers do not check. */
+/** Takes a node's TLS certificate from an SSL bundle: its key entry, without the chain, which peers do not check. */
 final class SslBundleSource implements CertificateSource {
 
     private static final String PROPERTY = "tls.ssl-bundle";

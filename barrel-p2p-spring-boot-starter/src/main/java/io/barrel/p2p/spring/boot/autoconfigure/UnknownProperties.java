@@ -27,8 +27,8 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Warns of properties below {@code barrel.p2p} that do not exist, and suggests the one with the most similar name: a misspelt {@code
- * trust-mode} would leave a cluster open. A post-processor only so that it exists before any bean can fail.
+ * Warns of properties below {@code barrel.p2p} that do not exist, and suggests the most similar name: a misspelt
+ * {@code trust-mode} would leave a cluster open. A post-processor only so that it exists before any bean can fail.
  */
 final class UnknownProperties implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
 
@@ -36,7 +36,7 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
 
     private static final String PREFIX = letters(P2pProperties.PREFIX);
 
-    /** Environment variables that Kubernetes and Docker set in each container if there is a service named {@code barrel-p2p}. */
+    /** Environment variables that Kubernetes and Docker set in containers for a service named {@code barrel-p2p}. */
     private static final Pattern OF_A_SERVICE =
             Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT(_\\d+_(TCP|UDP).*)?)");
 
@@ -114,7 +114,7 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
                 .filter(known -> distance(rest, known) <= Math.max(2, rest.length() / 2));
     }
 
-    /** The number of edits, at most 2 if both have the same last part: most often the part before it is missing or wrong. */
+    /** Edit distance, at most 2 if both have the same last part: usually the part before it is missing or wrong. */
     private static int distance(String written, String known) {
         int edits = EditDistance.between(letters(written), letters(known));
         String last = lastWord(written);

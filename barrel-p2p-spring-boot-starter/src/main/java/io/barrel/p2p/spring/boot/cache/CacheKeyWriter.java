@@ -26,9 +26,9 @@ public final class CacheKeyWriter {
     /**
      * Creates the writer for a type and its subtypes. If several writers fit a key, the first bean in order is used.
      *
-     * @param identity returns the same result for equal keys, on all nodes: text, a number, a record, a list of them, or
-     *     any other key that needs no writer. Called on any thread, for each miss and eviction. If it throws, a warning is logged;
-     *     no value is cached for that key, and its eviction clears the cache on the other nodes.
+     * @param identity returns the same result for equal keys, on all nodes: text, a number, a record, a list of them,
+     *     or any other key that needs no writer. Called on any thread, for each miss and eviction. If it throws, a
+     *     warning is logged; no value is cached for that key, and its eviction clears the cache on the other nodes.
      */
     public static <K> CacheKeyWriter of(Class<K> type, Function<? super K, ? extends @Nullable Object> identity) {
         Objects.requireNonNull(type, "type");

@@ -30,8 +30,8 @@ record CaffeineSettings(
     }
 
     /**
-     * Applies them to a manager that the application constructs. It may have several, so a loader is not applied, nor one
-     * of several beans, and the names do not exclude other caches.
+     * Applies them to a manager that the application constructs. It may have several, so a loader is not applied, nor
+     * one of several beans, and the names do not exclude other caches.
      */
     void applyDefaults(CaffeineCacheManager manager) {
         applyBuilder(manager, caffeine.getIfUnique(), spec.getIfUnique());

@@ -15,7 +15,7 @@ final class CallSites {
         return areInterceptorFrames(1);
     }
 
-    /** Whether it is called for an annotation of Spring, whose interceptor gets the cache before it calls the method. */
+    /** Whether it is called for a Spring annotation, whose interceptor gets the cache before it calls the method. */
     static boolean isSpringAnnotation() {
         return areInterceptorFrames(2);
     }

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Recognizes the caches that may be regions of Hibernate's second-level cache. A JCache manager lists them among Spring's
- * caches, but Hibernate writes them directly, so they stay local. Any thread.
+ * Recognizes the caches that may be regions of Hibernate's second-level cache. A JCache manager lists them among
+ * Spring's caches, but Hibernate writes them directly, so they stay local. Any thread.
  */
 record HibernateRegions(ApplicationContext context) implements Predicate<SharedCache> {
 

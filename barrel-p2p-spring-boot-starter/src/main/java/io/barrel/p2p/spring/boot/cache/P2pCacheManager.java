@@ -24,22 +24,22 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
  * Thread-safe.
  *
  * <p>{@link Cache#put} in application code may be a load or a change. It sends a hash of the value's fields (100,000
- * objects at most), and other nodes keep their value only if its hash is equal. It always evicts there if the key's hash
- * is not exact or the value cannot be hashed, such as an entity with lazy associations. On this node, the value is
+ * objects at most), and other nodes keep their value only if its hash is equal. It always evicts there if the key's
+ * hash is not exact or the value cannot be hashed, such as an entity with lazy associations. On this node, the value is
  *
  * <ul>
  *   <li>discarded if it follows a miss on the same thread, or is put in a transaction, and the key has changed since;
- *   <li>discarded if the same application object is among the last 1,024 put, and another thread or node has changed the
- *       key since;
+ *   <li>discarded if the same application object is among the last 1,024 put, and another thread or node has changed
+ *       the key since;
  *   <li>otherwise kept for one second if another node changed the key in the last minute, because it may be the older
  *       value;
  *   <li>otherwise kept. Of two overlapping puts on one node, the last wins.
  * </ul>
  *
- * <p>{@link Cache#putIfAbsent} is atomic on its node, so other threads see its value before a commit. {@code sync = true}
- * shares a load only between callers outside read-write transactions. A loader that needs its own key, directly or
- * indirectly, fails with {@link IllegalStateException}. A {@code TransactionAwareCacheManagerProxy} bean around this
- * manager is bypassed.
+ * <p>{@link Cache#putIfAbsent} is atomic on its node, so other threads see its value before a commit.
+ * {@code sync = true} shares a load only between callers outside read-write transactions. A loader that needs its own
+ * key, directly or indirectly, fails with {@link IllegalStateException}. A {@code TransactionAwareCacheManagerProxy}
+ * bean around this manager is bypassed.
  */
 public final class P2pCacheManager extends CaffeineCacheManager implements NodeCaches, DisposableBean {
 
@@ -55,8 +55,8 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
     /**
      * Creates a manager that creates caches on demand, unless their names are set.
      *
-     * @param evictions those of the node. With the bean, the manager starts with the application's settings for Caffeine
-     *     caches, and uses its {@link CacheKeyWriter} beans
+     * @param evictions those of the node. With the bean, the manager starts with the application's settings for
+     *     Caffeine caches, and uses its {@link CacheKeyWriter} beans
      * @param json not used
      */
     public P2pCacheManager(Evictions evictions, @Nullable PayloadWriter json) {

@@ -16,7 +16,7 @@ record Put(Object key, @Nullable Object value, Kind kind, long since) {
         CHANGE,
         /** Programmatic, after a miss, so a load or a change: other nodes evict theirs unless it is the same. */
         AFTER_MISS,
-        /** Programmatic, no miss. As {@link #AFTER_MISS}, but the value is older than {@code since} by an unknown time. */
+        /** Programmatic, no miss. As {@link #AFTER_MISS}, but the value predates {@code since} by an unknown time. */
         BLIND
     }
 

@@ -3,9 +3,9 @@ package io.barrel.p2p.spring.boot.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When objects were last put into a cache. Code such as Spring Security's {@code CachingUserDetailsService} puts the object
- * of each hit back, which must not undo an eviction in between: an object that is put again is as old as its last put. Any
- * thread.
+ * When objects were last put into a cache. Code such as Spring Security's {@code CachingUserDetailsService} puts the
+ * object of each hit back, which must not undo an eviction in between: an object that is put again is as old as its
+ * last put. Any thread.
  */
 final class RecentPuts {
 

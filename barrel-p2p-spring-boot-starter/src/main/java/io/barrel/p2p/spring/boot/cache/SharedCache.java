@@ -146,7 +146,7 @@ final class SharedCache {
         }
     }
 
-    /** Sets a value that may have changed. If another change overlaps it, their order is not known, and no value stays. */
+    /** Sets a value that may have changed. If another change overlaps it, their order is unknown and no value stays. */
     Change put(Put put) {
         return change(put, () -> writeStore().put(put.key(), put.value()));
     }

@@ -16,7 +16,7 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
-/** Notifies caches when transactions begin. Adds itself to each transaction manager, also to those that Spring Boot does not configure. */
+/** Notifies caches when transactions begin. Adds itself to each transaction manager, auto-configured or not. */
 final class TransactionStartListener implements BeanPostProcessor, SmartInitializingSingleton {
 
     private static final ThreadLocal<Long> start = new ThreadLocal<>();

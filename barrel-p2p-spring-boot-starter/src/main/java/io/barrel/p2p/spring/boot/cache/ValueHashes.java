@@ -28,8 +28,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Hashes the whole state of a value with SHA-256, so that the same hash on two nodes proves the same value. It reads all
- * fields: {@code equals} and JSON may leave some out. One instance hashes one value.
+ * Hashes the whole state of a value with SHA-256, so that the same hash on two nodes proves the same value. It reads
+ * all fields: {@code equals} and JSON may leave some out. One instance hashes one value.
  */
 final class ValueHashes {
 

@@ -18,8 +18,8 @@ import org.springframework.cache.CacheManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Applies {@link P2pCaches#wrap} to the cache manager beans. Each becomes a proxy of its own class, so that it can still
- * be injected by that. A second bean would not do: whoever injected the first would evict only on this node.
+ * Applies {@link P2pCaches#wrap} to the cache manager beans. Each becomes a proxy of its own class, so that it can
+ * still be injected by that. A second bean would not do: whoever injected the first would evict only on this node.
  */
 final class WrappingPostProcessor implements BeanPostProcessor {
 

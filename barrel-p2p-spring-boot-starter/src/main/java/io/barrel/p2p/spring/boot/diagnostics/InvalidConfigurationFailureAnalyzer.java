@@ -9,8 +9,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * Names the {@code barrel.p2p} property with an invalid value, where it was set, and which values are valid. Ordered before Spring Boot's
- * own analyzer for values that cannot be bound.
+ * Names the {@code barrel.p2p} property with an invalid value, where it was set, and which values are valid. Ordered
+ * before Spring Boot's own analyzer for values that cannot be bound.
  */
 @Order(0)
 final class InvalidConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidConfigurationException> {

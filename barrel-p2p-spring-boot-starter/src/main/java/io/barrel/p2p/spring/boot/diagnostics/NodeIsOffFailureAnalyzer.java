@@ -10,7 +10,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
-/** Explains that a bean of the node is missing because the application runs no node. Ordered before Spring Boot's own analyzer for missing beans. */
+/** Explains a bean that is missing because the node is off. Precedes Spring Boot's own analyzer for missing beans. */
 @Order(0)
 final class NodeIsOffFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchBeanDefinitionException> {
 

@@ -13,7 +13,7 @@ final class PropertyOrigin {
 
     private PropertyOrigin() {}
 
-    /** The file and line, variable or argument that sets the property; null if it is not set or the origin is not known. */
+    /** The file and line, variable or argument that sets the property; null if it is unset or the origin is unknown. */
     static @Nullable Origin of(String property, Environment environment) {
         if (!ConfigurationPropertyName.isValid(property)) {
             return null;

@@ -11,10 +11,11 @@ import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 
 /**
- * Spring Boot's record of the availability, which its probes read. While the readiness is {@linkplain Readiness#hold held}, it does not
- * record that the application accepts traffic, so that no probe succeeds in the moment before that is corrected. Once the node has
- * {@linkplain io.barrel.p2p.NodeFailure#isPermanent failed for good}, the application is broken and refuses traffic, whatever was published: only a new
- * process helps.
+ * Spring Boot's record of the availability, which its probes read. While the readiness is
+ * {@linkplain Readiness#hold held}, it does not record that the application accepts traffic, so that no probe succeeds
+ * in the moment before that is corrected. Once the node has
+ * {@linkplain io.barrel.p2p.NodeFailure#isPermanent failed for good}, the application is broken and refuses traffic,
+ * whatever was published: only a new process helps.
  */
 final class HeldAvailability extends ApplicationAvailabilityBean {
 

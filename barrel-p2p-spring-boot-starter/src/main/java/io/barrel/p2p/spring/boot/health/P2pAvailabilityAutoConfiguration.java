@@ -14,14 +14,17 @@ import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Auto-configuration of an {@link ApplicationAvailability} that stays unready while the contacts of a new node refuse it, and is broken when the node has failed for good. */
+/**
+ * Auto-configuration of an {@link ApplicationAvailability} that stays unready while the contacts of a new node refuse
+ * it, and is broken when the node has failed for good.
+ */
 @AutoConfiguration(
         afterName = "io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration",
         before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnBean(Readiness.class)
 public final class P2pAvailabilityAutoConfiguration {
 
-    /** Has the name and the type of the bean that it replaces. Asks for the node late, because beans that the node needs may need this one. */
+    /** Has the name and type of the bean it replaces. Gets the node lazily: its dependencies may need this one. */
     @Bean
     @ConditionalOnMissingBean(ApplicationAvailability.class)
     ApplicationAvailabilityBean applicationAvailability(

@@ -131,8 +131,8 @@ final class FenceTable {
     }
 
     /**
-     * Does the same in InnoDB. There, an update of a missing row locks the gap in which others insert theirs, the update
-     * count depends on a setting of the driver, and a plain query reads a snapshot, or takes one too early for the work.
+     * Does the same in InnoDB. There, an update of a missing row locks the gap where others insert theirs, the update
+     * count depends on a driver setting, and a plain query reads a snapshot, or takes one too early for the work.
      */
     private Row lockInMySql(String name, Fence fence) {
         try {
@@ -192,7 +192,7 @@ final class FenceTable {
                 recorded);
     }
 
-    /** Creates the table unless it exists, in transactions of its own: a failure or an implicit commit would end the caller's. */
+    /** Creates the table if absent, in its own transactions: a failure or implicit commit would end the caller's. */
     void create() {
         TransactionTemplate own = new TransactionTemplate(transactions);
         own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);

@@ -9,7 +9,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
  * Qualifies the {@code DataSource} bean that has the tables of {@code barrel.p2p.jdbc}, instead of the primary one. The
- * bean need not be a default candidate. {@link JdbcFence} ignores it, because a fence belongs with the data it protects.
+ * bean need not be a default candidate. {@link JdbcFence} ignores it: a fence belongs with the data it protects.
  */
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

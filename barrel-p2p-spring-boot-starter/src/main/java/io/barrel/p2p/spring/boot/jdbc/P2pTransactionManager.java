@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
  * Qualifies the {@code PlatformTransactionManager} bean for {@code exactlyOnce} methods that are not
- * {@code @Transactional}. It must manage the {@linkplain P2pDataSource cluster's data source}, and need not be a default
- * candidate.
+ * {@code @Transactional}. It must manage the {@linkplain P2pDataSource cluster's data source}, and need not be a
+ * default candidate.
  */
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

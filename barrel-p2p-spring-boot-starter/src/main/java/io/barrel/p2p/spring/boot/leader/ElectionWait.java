@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of those that are skipped. Any thread. */
+/** Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of skipped ones. Any thread. */
 final class ElectionWait {
 
     private static final Logger logger = LoggerFactory.getLogger(ElectionWait.class);

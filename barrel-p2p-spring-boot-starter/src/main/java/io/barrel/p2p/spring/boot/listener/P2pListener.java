@@ -20,17 +20,17 @@ import org.springframework.core.annotation.AliasFor;
  * type, to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's
  * {@code JsonMapper}.
  *
- * <p>A method whose only parameter is {@link io.barrel.p2p.gossip.Lagged} is called instead when another listener of the same bean and
- * topic was too slow and missed broadcasts.
+ * <p>A method whose only parameter is {@link io.barrel.p2p.gossip.Lagged} is called instead when another listener of
+ * the same bean and topic was too slow and missed broadcasts.
  *
- * <p>If a payload cannot be converted or violates the constraints of a parameter, such as {@code @Valid}, or if the listener throws, this
- * is logged and the next broadcast is delivered. Constraints are checked where the application has a Jakarta validator. If a method cannot
- * be a listener, the application does not start: {@link InvalidMethodException}.
+ * <p>If a payload cannot be converted or violates a parameter's constraints, such as {@code @Valid}, or if the listener
+ * throws, this is logged and the next broadcast is delivered. Constraints are checked where the application has a
+ * Jakarta validator. If a method cannot be a listener, startup fails: {@link InvalidMethodException}.
  *
- * <p>The method may have any visibility, but must not be private if the bean is a proxy. Aspects apply unless the method is final. A lazy
- * bean is created by its first broadcast, and a prototype for each one; request- and session-scoped beans cannot listen. Spring's
- * {@code @Validated} in place of {@code @Valid} selects validation groups. The log names the violated field and constraint, never the
- * value.
+ * <p>The method may have any visibility, but must not be private if the bean is a proxy. Aspects apply unless the
+ * method is final. A lazy bean is created by its first broadcast, and a prototype for each one; request- and
+ * session-scoped beans cannot listen. Spring's {@code @Validated} in place of {@code @Valid} selects validation groups.
+ * The log names the violated field and constraint, never the value.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

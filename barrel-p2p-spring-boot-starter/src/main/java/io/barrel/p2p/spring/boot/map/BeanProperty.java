@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
-/** A property of an object, found as Spring Boot's binder finds it: by a relaxed name, also if it is package-private. */
+/** A property of an object, found as Spring Boot's binder finds it: by a relaxed name, even if package-private. */
 record BeanProperty(Object owner, Method getter, @Nullable Method setter) {
 
     /** The property that an element of a name refers to; null if it has no getter. */

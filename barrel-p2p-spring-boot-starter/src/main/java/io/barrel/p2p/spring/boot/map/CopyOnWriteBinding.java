@@ -21,8 +21,8 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Spring Boot binds into the map or collection that a bean has, and empties a collection first, while other threads may read it. When a
- * live property changes, it gets a copy instead, which the setter then publishes.
+ * Spring Boot binds into the map or collection that a bean has, and empties a collection first, while other threads may
+ * read it. When a live property changes, it gets a copy instead, which the setter then publishes.
  */
 final class CopyOnWriteBinding implements ConfigurationPropertiesBindHandlerAdvisor {
 
@@ -43,7 +43,7 @@ final class CopyOnWriteBinding implements ConfigurationPropertiesBindHandlerAdvi
         return live.get() == null ? parent : new Copies(parent);
     }
 
-    /** A copy of the same class; the object itself if it is not a map or collection, is thread-safe, or cannot be copied. */
+    /** A copy of the same class; the object itself if it is no map or collection, is thread-safe, or not copyable. */
     @SuppressWarnings({"unchecked", "rawtypes"}) // the copy gets the elements of the original
     static Object copy(Object original) {
         if (original instanceof ConcurrentMap) {

@@ -67,8 +67,8 @@ final class OriginalValues {
     }
 
     /**
-     * Undoes a live property. A list, a record or the entry of a map that other live properties still set is left to binding, which
-     * re-creates them.
+     * Undoes a live property. A list, a record or the entry of a map that other live properties still set is left to
+     * binding, which re-creates them.
      *
      * @param remaining the other live properties
      */

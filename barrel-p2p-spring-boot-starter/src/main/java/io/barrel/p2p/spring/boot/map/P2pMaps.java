@@ -42,8 +42,8 @@ import org.springframework.core.ParameterizedTypeReference;
  *   <li>Restoring the previous value after a removal needs a getter. In a {@code Map}, only that key is removed.
  *   <li>A {@code Map} or collection with a setter and a {@code volatile} field is replaced atomically. Without a setter
  *       it is changed in place, so it must be thread-safe, and a collection is briefly empty.
- *   <li>With Spring Cloud, an {@code EnvironmentChangeEvent} is published and Spring Cloud rebinds the beans. It applies
- *       their defaults where a value is missing or invalid.
+ *   <li>With Spring Cloud, an {@code EnvironmentChangeEvent} is published and Spring Cloud rebinds the beans. It
+ *       applies their defaults where a value is missing or invalid.
  * </ul>
  *
  * <p><b>Options</b> in an environment variable that matches several maps apply to the closest match ({@code

@@ -22,22 +22,23 @@ import org.springframework.core.annotation.AliasFor;
  * type, to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's
  * {@code JsonMapper}.
  *
- * <p>The return value is the reply: {@code byte[]}, {@link java.nio.ByteBuffer} and {@link String} are sent unchanged, other types as the
- * {@link PayloadWriter} writes them, by default as JSON; {@code void} is an empty reply. If the method returns a {@link
- * java.util.concurrent.CompletionStage} of one of these, the reply is sent when it completes, and the next message of the sender may be
- * handled before that.
+ * <p>The return value is the reply: {@code byte[]}, {@link java.nio.ByteBuffer} and {@link String} are sent unchanged,
+ * other types as the {@link PayloadWriter} writes them, by default as JSON; {@code void} is an empty reply. If the
+ * method returns a {@link java.util.concurrent.CompletionStage} of one of these, the reply is sent when it completes,
+ * and the next message of the sender may be handled before that.
  *
- * <p>Constraints of parameters, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a payload violates
- * them or cannot be converted, or if the method throws, this is logged, and a request fails at its sender with {@link
- * io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a method cannot be a handler, the application does not start: {@link
- * InvalidMethodException}.
+ * <p>Constraints of parameters, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a
+ * payload violates them or cannot be converted, or if the method throws, this is logged, and a request fails at its
+ * sender with {@link io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a method cannot be a handler, the
+ * application does not start: {@link InvalidMethodException}.
  *
- * <p>The rules of {@link io.barrel.p2p.spring.boot.listener.P2pListener} for visibility, aspects and bean scopes apply. With
- * {@code @Async}, the method must return {@code void} or a {@code CompletableFuture}. Do not modify a returned array or buffer.
+ * <p>The rules of {@link io.barrel.p2p.spring.boot.listener.P2pListener} for visibility, aspects and bean scopes apply.
+ * With {@code @Async}, the method must return {@code void} or a {@code CompletableFuture}. Do not modify a returned
+ * array or buffer.
  *
- * <p>A handler may wait for a nested request that calls back, so a second message of the same sender can be handled while the first one
- * waits. The callback is queued instead if its sender has more than 1 MB of unhandled messages for that address. Endless mutual recursion
- * fails with the error {@code endless}.
+ * <p>A handler may wait for a nested request that calls back, so a second message of the same sender can be handled
+ * while the first one waits. The callback is queued instead if its sender has more than 1 MB of unhandled messages for
+ * that address. Endless mutual recursion fails with the error {@code endless}.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -88,8 +88,8 @@ public final class P2pTemplate {
      * wrote; at once if there is no transaction. Reactive transactions are not bound to a thread and are not detected.
      * The payload is serialized before this method returns.
      *
-     * @return as {@link #publish}; fails with {@link java.util.concurrent.CancellationException} if the transaction is rolled back, and
-     *     nothing is sent. A failure after the commit is logged, too. If it is cancelled before the commit, nothing is sent
+     * @return as {@link #publish}; fails with {@link java.util.concurrent.CancellationException} on a rollback, and
+     *     nothing is sent. A failure after the commit is logged, too. If cancelled before the commit, nothing is sent
      */
     public CompletionStage<Void> publishAfterCommit(String topic, @Nullable Object payload) {
         Topics.requireUserTopic(topic);
@@ -130,7 +130,7 @@ public final class P2pTemplate {
      *
      * @param reply the type as which the reply is read
      * @param timeout how long to wait for it
-     * @return completes with the reply, null if the handler returned null. Cancelling it cancels the request on the other node
+     * @return completes with the reply, null if the handler returned null. Cancelling it cancels the request remotely
      */
     public <T> CompletionStage<@Nullable T> request(
             NodeId to, String address, @Nullable Object payload, Class<T> reply, Duration timeout) {

@@ -69,7 +69,7 @@ final class ScatterGather<T> {
         return result;
     }
 
-    /** In a loop, rather than in the callback of the previous request: requests that fail at once could overflow the stack. */
+    /** In a loop, rather than in the last request's callback: requests that fail at once could overflow the stack. */
     private void sendNext() {
         if (due.getAndIncrement() > 0) {
             return;

@@ -8,21 +8,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts the payloads of broadcasts and messages to objects. Called by many threads at the same time.
  *
- * <p>The default converter uses the application's {@code JsonMapper}. Nodes may enable different Jackson features, except
- * {@code USE_ANNOTATIONS}, and {@code WRAP_ROOT_VALUE} with {@code UNWRAP_ROOT_VALUE}. Settings that affect names must be identical: the
- * naming strategy, visibility, default typing, and {@code WRITE_ENUMS_USING_TO_STRING} for enums that override {@code toString}. With
- * {@code WRITE_ENUMS_USING_INDEX}, add enum values at the end. {@code @JsonView} on a method has no effect. Default typing covers fields
- * only: a payload that is itself a list, a generic object or an interface is then rejected, or read without its elements.
+ * <p>The default converter uses the application's {@code JsonMapper}. Nodes may enable different Jackson features,
+ * except {@code USE_ANNOTATIONS}, and {@code WRAP_ROOT_VALUE} with {@code UNWRAP_ROOT_VALUE}. Settings that affect
+ * names must be identical: the naming strategy, visibility, default typing, and {@code WRITE_ENUMS_USING_TO_STRING} for
+ * enums that override {@code toString}. With {@code WRITE_ENUMS_USING_INDEX}, add enum values at the end.
+ * {@code @JsonView} on a method has no effect. Default typing covers fields only: a payload that is itself a list, a
+ * generic object or an interface is then rejected, or read without its elements.
  *
- * <p>{@code @JsonSetter(nulls = Nulls.AS_EMPTY)} reads a missing list as empty. In Kotlin, an unknown value for a property with a default
- * is rejected unless {@code KotlinFeature.NullIsSameAsDefault} is enabled. Omitted values are logged at debug level under
- * {@code io.barrel.p2p.spring.boot.method}.
+ * <p>{@code @JsonSetter(nulls = Nulls.AS_EMPTY)} reads a missing list as empty. In Kotlin, an unknown value for a
+ * property with a default is rejected unless {@code KotlinFeature.NullIsSameAsDefault} is enabled. Omitted values are
+ * logged at debug level under {@code io.barrel.p2p.spring.boot.method}.
  */
 @FunctionalInterface
 public interface PayloadConverter {
 
     /**
-     * Converts a payload to an object. Any member may have sent the payload, so it must not decide which class is created.
+     * Converts a payload to an object. Any member may have sent it, so it must not decide which class is created.
      *
      * @param payload read-only, from position to limit; the converter may change its position and limit
      * @param type the declared type of the method's parameter

@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.schedule;
 import io.barrel.p2p.schedule.Recurrence;
 import java.time.ZoneId;
 
-/** Cron expressions for reminders that repeat: {@code Reminder.every(Cron.of("0 0 2 * * *", ZoneId.of("Europe/Berlin")))}. */
+/** Cron expressions for reminders: {@code Reminder.every(Cron.of("0 0 2 * * *", ZoneId.of("Europe/Berlin")))}. */
 public final class Cron {
 
     private Cron() {}

@@ -81,7 +81,7 @@ final class JobTask extends TriggerTask {
         return new TaskExecutionOutcome(run.startedAt(), run.error().isEmpty() ? Status.SUCCESS : Status.ERROR, null);
     }
 
-    /** Spring hides the class of a task's runnable, so its text is what tells a job from a {@code @Scheduled} method. */
+    /** Spring hides the class of a task's runnable, so its text tells a job from a {@code @Scheduled} method. */
     private record Target(ScheduledMethod job) implements Runnable {
 
         @Override

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 
-/** Turns {@link P2pScheduled} and {@link ReminderListener} methods into jobs. Works without spring-tx and spring-jdbc. */
+/** Turns {@link P2pScheduled} and {@link ReminderListener} methods into jobs. Needs no spring-tx or spring-jdbc. */
 final class MethodJobs {
 
     private MethodJobs() {}

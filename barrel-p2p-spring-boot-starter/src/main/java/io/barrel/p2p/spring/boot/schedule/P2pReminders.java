@@ -47,8 +47,8 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a
-     * warning: see {@link #scheduleAfterCommit}.
+     * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a
+     * transaction logs a warning: see {@link #scheduleAfterCommit}.
      *
      * @param payload what the listener receives; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
      * @throws IllegalArgumentException if it cannot be serialized, or is too large
@@ -69,12 +69,13 @@ public final class P2pReminders {
      * reminder fires even if the process dies in the next instant. Without it, that reminder is lost. It is also lost,
      * with a warning, in a transaction that is read-only or not one of the application's {@code DataSource}.
      *
-     * @return as {@link #schedule}, but with a row in the outbox it does not wait for the disk; fails with {@link java.util.concurrent.CancellationException} if the transaction is rolled back, also
-     *     to an earlier savepoint, and nothing is scheduled. A failure after the commit is logged, too. If it is cancelled before the
+     * @return as {@link #schedule}, but with a row in the outbox it does not wait for the disk; fails with
+     *     {@link java.util.concurrent.CancellationException} if the transaction is rolled back, also to an earlier
+     *     savepoint, and nothing is scheduled. A failure after the commit is logged, too. If it is cancelled before the
      *     commit, nothing is scheduled. Do not wait for it within the transaction
      * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid, or the payload cannot be
      *     serialized or is too large
-     * @throws io.barrel.p2p.schedule.RemindersFullException with the outbox, if the cluster has no capacity for the reminder
+     * @throws io.barrel.p2p.schedule.RemindersFullException with the outbox, if the cluster has no capacity for it
      * @throws IllegalStateException with the outbox, if the node is not running. A row that cannot be written throws
      *     Spring's {@code DataAccessException}. The commit may fail for the same two reasons
      */
@@ -94,8 +95,8 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link Reminders#cancel}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a warning:
-     * see {@link #cancelAfterCommit}.
+     * As {@link Reminders#cancel}. It takes effect at once and stays after a rollback, so the first call in a
+     * transaction logs a warning: see {@link #cancelAfterCommit}.
      */
     public CompletionStage<Cancelled> cancel(String topic, String name) {
         CompletionStage<Cancelled> result = reminders.cancel(topic, name);
@@ -104,8 +105,8 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link #cancel}, after the commit of the calling thread's transaction: see {@link #scheduleAfterCommit}. Until then the reminder
-     * may still fire.
+     * As {@link #cancel}, after the commit of the calling thread's transaction: see {@link #scheduleAfterCommit}. Until
+     * then the reminder may still fire.
      *
      * @throws IllegalArgumentException if the topic or the name is not valid
      * @throws IllegalStateException with the outbox, if the node is not running

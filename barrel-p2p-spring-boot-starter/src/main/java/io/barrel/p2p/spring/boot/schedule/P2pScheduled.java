@@ -79,8 +79,8 @@ public @interface P2pScheduled {
     /**
      * Whether the method runs in a transaction that also records its occurrence in the table {@code p2p_run}. Then what
      * it writes to the application's database commits at most once for each occurrence: a second run, after a crash or
-     * in a network partition, does not call the method and counts as a success. Any exception, an interrupt or a timeout
-     * rolls the transaction back. Effects outside this transaction may still happen twice.
+     * in a network partition, does not call the method and counts as a success. Any exception, an interrupt or a
+     * timeout rolls the transaction back. Effects outside this transaction may still happen twice.
      *
      * <p>Needs {@code barrel.p2p.jdbc.enabled=true}. Cannot be combined with {@link #fixedDelay}, whose times differ
      * between the sides of a network partition. A {@code @Transactional} method joins the transaction, which gets its

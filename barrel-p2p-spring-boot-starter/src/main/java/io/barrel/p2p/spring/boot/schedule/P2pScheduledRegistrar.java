@@ -22,7 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-/** Declares the jobs of all beans with {@link P2pScheduled} methods, and lists them for {@code /actuator/scheduledtasks}. */
+/** Declares the jobs of all {@link P2pScheduled} methods, and lists them for {@code /actuator/scheduledtasks}. */
 final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled>
         implements ReplicatedStateUser, ScheduledWork, ScheduledTaskHolder {
 

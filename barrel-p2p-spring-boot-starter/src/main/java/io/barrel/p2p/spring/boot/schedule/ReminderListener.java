@@ -39,8 +39,8 @@ public @interface ReminderListener {
     String topic() default "";
 
     /**
-     * How long the method may take for a reminder without a {@linkplain io.barrel.p2p.schedule.Reminder#timeout timeout} of
-     * its own, as {@link P2pScheduled#timeout}; no limit if empty.
+     * The time limit for a reminder without a {@linkplain io.barrel.p2p.schedule.Reminder#timeout timeout} of its own,
+     * as {@link P2pScheduled#timeout}; none if empty.
      */
     String timeout() default "";
 

@@ -16,8 +16,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transaction of one attempt, and its connection. A network timeout is in force except in the application's code: its
- * method, its transaction callbacks and the flush of its entities. Used by the thread of the run.
+ * The transaction of one attempt, and its connection. A network timeout is in force except in the application's code:
+ * its method, its transaction callbacks and the flush of its entities. Used by the thread of the run.
  */
 final class RunSession implements AutoCloseable {
 
@@ -37,7 +37,7 @@ final class RunSession implements AutoCloseable {
         this.dataSource = dataSource;
     }
 
-    /** Begins the transaction. A manager for JDBC takes the connection that it finds bound to the thread; others get their own. */
+    /** Begins the transaction. A JDBC manager takes the connection bound to the thread; others get their own. */
     Connection begin() throws SQLException {
         if (transaction.isJdbc() && !TransactionSynchronizationManager.hasResource(dataSource)) {
             Connection borrowed = dataSource.getConnection();
@@ -71,13 +71,13 @@ final class RunSession implements AutoCloseable {
         timeout.apply();
     }
 
-    /** The application's code follows. With a manager for JDBC, the check precedes each of its uses of the connection. */
+    /** The application's code follows. With a JDBC manager, the check precedes each of its uses of the connection. */
     void enterApplication(Runnable check) {
         beforeStatement = check;
         restoreTimeout();
     }
 
-    /** Commits, with a last statement after those of the application. Returns false if the database has warned, as it does of a cancelled commit. */
+    /** Commits, with a last statement after the application's. False on a warning, as for a cancelled commit. */
     boolean commit(Runnable lastStatement) {
         AfterApplication callbacks = new AfterApplication(lastStatement);
         if (!register(callbacks)) {

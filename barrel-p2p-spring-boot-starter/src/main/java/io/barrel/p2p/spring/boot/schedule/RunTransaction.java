@@ -93,7 +93,7 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         }
     }
 
-    /** The manager that Spring's interceptor chooses: by the annotation, by the qualifier of the class, or the default. */
+    /** The manager that Spring's interceptor chooses: by the annotation, by the class's qualifier, or the default. */
     private static @Nullable TransactionManager declaredManager(AnnotatedMethod method, TransactionAttribute declared) {
         String named = declared.getQualifier();
         if (StringUtils.hasText(named)) {

@@ -19,8 +19,8 @@ import tools.jackson.core.json.JsonFactoryBuilder;
 import tools.jackson.core.json.JsonReadFeature;
 
 /**
- * The JSON around the arguments of a call. It does not depend on the application's settings, and the content of the arguments is read
- * elsewhere.
+ * The JSON around the arguments of a call. It does not depend on the application's settings, and the content of the
+ * arguments is read elsewhere.
  */
 final class CallEnvelope {
 
@@ -30,7 +30,7 @@ final class CallEnvelope {
 
     private CallEnvelope() {}
 
-    /** The application's mappers may use any dialect of JSON for arguments, and nest them deeper than the default limit. */
+    /** The application's mappers may use any JSON dialect for arguments and nest them deeper than the default limit. */
     private static JsonFactory lenient() {
         JsonFactoryBuilder factory = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()

@@ -45,8 +45,8 @@ final class DeclaredExceptions {
     }
 
     /**
-     * The exception with which a call fails after the method has thrown one. If that is declared, it also has the data that callers need to
-     * create it.
+     * The exception with which a call fails after the method has thrown one. If that is declared, it also has the data
+     * that callers need to create it.
      */
     Throwable toRemoteFailure(Throwable thrown) {
         Throwable failure = ReplyReader.cause(thrown);
@@ -93,7 +93,7 @@ final class DeclaredExceptions {
         return new ExceptionEnvelope(types, failure.getMessage(), properties).write();
     }
 
-    /** The exception for the caller: the one that the service has thrown, if it is declared here and can be created, otherwise the given one. */
+    /** The exception for the caller: the service's, if it is declared here and can be created, else the given one. */
     Throwable read(Throwable failure) {
         if (!(failure instanceof RemoteErrorException remote)
                 || declared.isEmpty()
@@ -126,8 +126,8 @@ final class DeclaredExceptions {
     }
 
     /**
-     * The class of the given name, if it is declared or a subclass of a declared class of the application. The name comes from another
-     * node, so no other class is loaded, and the class that is found is not initialized.
+     * The class of the given name, if it is declared or a subclass of a declared class of the application. The name
+     * comes from another node, so no other class is loaded, and the class that is found is not initialized.
      */
     private @Nullable Class<?> find(String name) {
         for (Class<?> type : declared) {

@@ -13,7 +13,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * An exception as JSON, such as <code>{"types":["shop.SoldOutException"],"message":"no tea","properties":{"item":"tea"}}</code>.
+ * Exception JSON: <code>{"types":["shop.SoldOutException"],"message":"no tea","properties":{"item":"tea"}}</code>.
  *
  * @param types names of its class and of its superclasses
  * @param message its message, if it has one

@@ -27,8 +27,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that uses most of it. A
- * parameter gets the property of the same name, the message, or the cause.
+ * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that
+ * uses most of it. A parameter gets the property of the same name, the message, or the cause.
  */
 final class ExceptionFactory {
 
@@ -54,7 +54,7 @@ final class ExceptionFactory {
      */
     private record Candidate(Executable creator, List<@Nullable Object> arguments, int sentCount, boolean guessed) {}
 
-    /** Creates the exception. If it has no cause, this is the failure of the call. Returns null if the exception cannot be created. */
+    /** Creates the exception. If it has no cause, this is the failure of the call. Null if it cannot be created. */
     @Nullable
     Throwable create(ExceptionEnvelope envelope, Throwable cause) {
         return creators()

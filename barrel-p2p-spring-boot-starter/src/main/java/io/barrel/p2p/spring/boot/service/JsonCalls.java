@@ -16,8 +16,8 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes and reads calls and results as JSON. A call is <code>{"method":"price","arguments":["tea"]}</code>; a result is the value, {@code
- * null} for {@code void}. Types are those that the methods declare; the JSON contains no types.
+ * Writes and reads calls and results as JSON. A call is <code>{"method":"price","arguments":["tea"]}</code>; a result
+ * is the value, {@code null} for {@code void}. Types are those that the methods declare; the JSON contains no types.
  */
 final class JsonCalls {
 
@@ -28,7 +28,7 @@ final class JsonCalls {
         this.values = new JacksonPayloadConverter(mapper);
     }
 
-    /** Writes a call with an argument for each parameter of the method. Throws a {@code JacksonException} if one cannot be written. */
+    /** Writes a call with an argument per parameter. Throws a {@code JacksonException} if one cannot be written. */
     ByteBuffer call(ServiceMethod method, @Nullable Object[] arguments) {
         List<ByteBuffer> written = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {

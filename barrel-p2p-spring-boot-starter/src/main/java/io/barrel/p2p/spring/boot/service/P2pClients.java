@@ -10,8 +10,8 @@ import java.time.Duration;
  * <p>What a method of the interface does depends on its return type:
  *
  * <ul>
- *   <li>{@link java.util.concurrent.CompletionStage} or {@link java.util.concurrent.CompletableFuture}: returns at once; completes with the
- *       result, or fails as below. Cancelling it cancels the call on the other node.
+ *   <li>{@link java.util.concurrent.CompletionStage} or {@link java.util.concurrent.CompletableFuture}: returns at
+ *       once; completes with the result, or fails as below. Cancelling it cancels the call on the other node.
  *   <li>{@code void}: sends a one-way message with {@link io.barrel.p2p.service.ServiceRegistry#cast}, to the instance
  *       on this node or the nearest one. Returns at once. If the message does not arrive or its handler fails, this is
  *       only logged, at debug level. If this node has not started or joined yet, a warning is logged.

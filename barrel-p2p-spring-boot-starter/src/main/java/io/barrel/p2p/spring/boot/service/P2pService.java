@@ -9,8 +9,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Offers methods of a bean as a service of this node, until the application begins to stop. {@link P2pClients} call it from any member of
- * the cluster.
+ * Offers methods of a bean as a service of this node, until the application begins to stop. {@link P2pClients} call it
+ * from any member of the cluster.
  *
  * <p>Arguments and results are JSON, serialized by the application's {@code JsonMapper} with the declared types of the
  * methods. A method may return a value, nothing, or a {@link java.util.concurrent.CompletionStage}, whose result is the
@@ -18,20 +18,21 @@ import org.springframework.core.annotation.AliasFor;
  * {@link #ordered} is false; calls from different nodes run concurrently. If a method returns a
  * {@code CompletionStage}, the next call may start before it completes.
  *
- * <p>Constraints of parameters, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a call violates them
- * or cannot be read, or if the method throws, this is logged, and the call fails with {@link
- * io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a bean cannot be a service, the application does not start: {@link
- * io.barrel.p2p.spring.boot.method.InvalidMethodException}. Without Jackson on the class path no service is offered.
+ * <p>Parameter constraints, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a
+ * call violates them or cannot be read, or if the method throws, this is logged, and the call fails with
+ * {@link io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a bean cannot be a service, startup fails:
+ * {@link io.barrel.p2p.spring.boot.method.InvalidMethodException}. Without Jackson, no service is offered.
  *
- * <p>Aspects and the scope of the bean apply; a final method runs without aspects, which is logged at startup. Constraints may be declared
- * on the interface, the class or both. Adding them in the class requires Hibernate Validator and a class without {@code @Validated}. If
- * there are several {@code JsonMapper} beans, one must be {@code @Primary}.
+ * <p>Aspects and the bean's scope apply; a final method runs without aspects, which is logged at startup. Constraints
+ * may be declared on the interface, the class or both. Adding them in the class requires Hibernate Validator and a
+ * class without {@code @Validated}. Of several {@code JsonMapper} beans, one must be {@code @Primary}.
  *
- * <p>An exception reaches the caller as its own type if the interfaces of both sides declare it, or a superclass that belongs to the
- * application; {@code throws Exception} is not enough. Its message and its public fields and getters without {@code @JsonIgnore} are sent,
- * up to 64 KB. The caller uses the constructor whose parameter names match the most fields; one parameter may be the message and one the
- * cause. Compile with {@code -parameters}, or use {@code @JsonProperty}. The cause is the
- * {@link io.barrel.p2p.messaging.RemoteErrorException}, which is thrown instead if the exception cannot be created.
+ * <p>An exception reaches the caller as its own type if the interfaces of both sides declare it, or a superclass that
+ * belongs to the application; {@code throws Exception} is not enough. Its message and its public fields and getters
+ * without {@code @JsonIgnore} are sent, up to 64 KB. The caller uses the constructor whose parameter names match the
+ * most fields; one parameter may be the message and one the cause. Compile with {@code -parameters}, or use
+ * {@code @JsonProperty}. The cause is the {@link io.barrel.p2p.messaging.RemoteErrorException}, which is thrown instead
+ * if the exception cannot be created.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -43,18 +44,18 @@ public @interface P2pService {
     @AliasFor("name")
     String value() default "";
 
-    /** The name of the service, which a node can offer only once; {@code ${…}} and {@code #{…}} are resolved at start-up. */
+    /** The service name, which a node can offer only once; {@code ${…}} and {@code #{…}} are resolved at start-up. */
     @AliasFor("value")
     String name() default "";
 
     /**
-     * The interface whose abstract methods are offered. By default the only interface that the class implements, not counting those of
-     * Java, Jakarta and Spring. If there is none or more than one, the public methods that the class itself declares are offered, without
-     * those of Java, Jakarta and Spring interfaces.
+     * The interface whose abstract methods are offered. By default the only interface that the class implements, not
+     * counting those of Java, Jakarta and Spring. If there is none or more than one, the public methods that the class
+     * itself declares are offered, without those of Java, Jakarta and Spring interfaces.
      */
     Class<?> type() default void.class;
 
-    /** Metadata for those who look up the service, as {@code "key=value"}. Placeholders in values are resolved as in the name. */
+    /** Metadata for service look-ups, as {@code "key=value"}. Placeholders in values are resolved as in the name. */
     String[] metadata() default {};
 
     /**

@@ -29,7 +29,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Offers the {@link P2pService} beans while the application accepts traffic. Until it first does, only its own calls reach them. */
+/** Offers the {@link P2pService} beans while the application accepts traffic. Before that, only it can call them. */
 final class P2pServiceRegistrar extends BeanRegistrar {
 
     private static final String REMEDY =

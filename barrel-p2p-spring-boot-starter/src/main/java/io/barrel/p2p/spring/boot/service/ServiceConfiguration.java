@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceConfiguration {
 
     /**
-     * In the phase that starts last and stops first, as does leaving the cluster. The node leaves after services are withdrawn, because a
-     * bean stops before the beans that it depends on.
+     * In the phase that starts last and stops first, as does leaving the cluster. The node leaves after services are
+     * withdrawn, because a bean stops before the beans that it depends on.
      */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)

@@ -10,7 +10,7 @@ import org.springframework.aot.hint.annotation.ReflectiveProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
-/** Lets the methods of a service be called, and their arguments and results, and exceptions, be read and written as JSON, in a native image. */
+/** Lets a native image call a service's methods, and read and write their arguments, results and exceptions as JSON. */
 final class ServiceReflectiveProcessor implements ReflectiveProcessor {
 
     private final BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();

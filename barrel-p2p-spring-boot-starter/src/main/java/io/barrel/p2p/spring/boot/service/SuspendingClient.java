@@ -14,8 +14,8 @@ import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Mono;
 
 /**
- * A client whose interface has suspend functions of Kotlin. It works as any other client, but these functions suspend their caller until
- * the result is available.
+ * A client whose interface has suspend functions of Kotlin. It works as any other client, but these functions suspend
+ * their caller until the result is available.
  */
 final class SuspendingClient implements InvocationHandler {
 

@@ -32,12 +32,12 @@ import org.springframework.util.function.SingletonSupplier;
  * so a lock survives the node that holds it, and a restart of all nodes. {@code lockAtMostFor} and
  * {@code lockAtLeastFor} count from the moment at which the lock is acquired.
  *
- * <p>A call from Spring's scheduler is also refused if the scheduler of another node has run the same tick, even without
- * {@code lockAtLeastFor}.
+ * <p>A call from Spring's scheduler is also refused if the scheduler of another node has run the same tick, even
+ * without {@code lockAtLeastFor}.
  *
- * <p>A call waits until a leader has decided: about a second if no lock was used for six minutes, some
- * seconds after a crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns
- * empty. While the node is stopping, is stopped or has left its cluster, calls return empty at once.
+ * <p>A call waits until a leader has decided: about a second if no lock was used for six minutes, some seconds after a
+ * crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns empty. While
+ * the node is stopping, is stopped or has left its cluster, calls return empty at once.
  *
  * <p>Locks have the guarantee {@link io.barrel.p2p.leader.Guarantee#BEST_EFFORT}: in a network partition, each side may
  * have a holder. With {@code barrel.p2p.shedlock.guarantee=exclusive}, a lock also needs a lease, so there is never a
@@ -161,7 +161,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         return held(result, lease, configuration);
     }
 
-    /** Waits even if the thread is interrupted, for a few seconds at most: tasks are interrupted when they are to stop. */
+    /** Waits even if the thread is interrupted, for a few seconds at most: tasks are interrupted to stop them. */
     void unlock(Lease lease, String name) {
         Result result = lease.release().join();
         if (result == Result.REFUSED) {

@@ -30,7 +30,7 @@ final class P2pTestExecutionListener extends AbstractTestExecutionListener {
     /** A separate class, because Spring also creates the listener without the test kit. */
     private static final class Cluster {
 
-        /** A context may have been created for a test on another thread. In a second, the node has offered the application's services. */
+        /** A context may belong to a test on another thread. In a second, the node has offered its services. */
         static void prepare(ApplicationContext context) {
             if (of(context) instanceof InMemoryCluster inMemory) {
                 inMemory.moveToCurrentThread();

@@ -8,7 +8,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
-/** Says that the context of a test runs jobs. Unlike {@code @Scheduled} methods, they need no {@code @EnableScheduling}. */
+/** Says that a test's context runs jobs. Unlike {@code @Scheduled} methods, they need no {@code @EnableScheduling}. */
 record ScheduledWorkNotice(ApplicationContext context) implements ApplicationListener<ContextRefreshedEvent> {
 
     private static final Logger logger = LoggerFactory.getLogger(ScheduledWorkNotice.class);

@@ -14,8 +14,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 
 /**
- * The cluster name under which the node of a test uses a database that others may use too. It is unique to the JVM. A context
- * that replaces a closed one gets the same name, and so finds its maps and reminders.
+ * The cluster name under which the node of a test uses a database that others may use too. It is unique to the JVM. A
+ * context that replaces a closed one gets the same name, and so finds its maps and reminders.
  */
 final class TestClusterName implements DisposableBean {
 
@@ -24,7 +24,7 @@ final class TestClusterName implements DisposableBean {
     @SuppressWarnings("TimeInStaticInitializer") // it is meant to be that of the first test
     private static final String OF_JVM = PREFIX + Instant.now().getEpochSecond() + "-" + UUID.randomUUID() + "-";
 
-    /** A JVM that was killed, or had no open context at its exit, leaves rows. Later tests delete them after this time. */
+    /** A JVM that was killed, or had no open context at its exit, leaves rows. Later tests delete them at this age. */
     private static final Duration RETENTION = Duration.ofDays(1);
 
     private static final List<String> TABLES = List.of("p2p_node", "p2p_entry", "p2p_outbox", "p2p_run", "p2p_lease");

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.util.FileSystemUtils;
 
-/** The data directory for the node of an application in a test. It is deleted with the context, after the node has stopped. */
+/** The data directory for a test application's node. It is deleted with the context, after the node has stopped. */
 final class TestDirectory implements DisposableBean {
 
     private final Path path;

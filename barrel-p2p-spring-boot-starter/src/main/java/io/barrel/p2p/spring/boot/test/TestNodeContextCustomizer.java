@@ -25,8 +25,8 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.ClassUtils;
 
 /**
- * Overrides the properties in the application's configuration that decide where its node listens and which nodes it meets, and gives the
- * node a directory that is deleted with the context. Values that the test sets have precedence over both.
+ * Overrides the properties in the application's configuration that decide where its node listens and which nodes it
+ * meets, and gives the node a directory that is deleted with the context. The test's own values override both.
  *
  * @param output the directories with the test's own files
  */

@@ -29,8 +29,8 @@ record TestOutput(Set<Path> directories) {
     }
 
     /**
-     * Finds both from the directory of the classes. Maven has one directory for both. Gradle has {@code classes/java/test} and {@code
-     * resources/test}, and IntelliJ IDEA for its projects {@code test/classes} and {@code test/resources}.
+     * Finds both from the class directory. Maven has one for both. Gradle has {@code classes/java/test} and
+     * {@code resources/test}, and IntelliJ IDEA has {@code test/classes} and {@code test/resources}.
      */
     static TestOutput beside(Path classes) {
         return new TestOutput(Set.of(

@@ -15,8 +15,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Distinguishes properties that a test sets from the application's own configuration. Annotations, arguments and system properties belong
- * to the test and have precedence over environment variables. After these come files, some of which belong to the test.
+ * Distinguishes a test's properties from the application's configuration. Annotations, arguments and system properties
+ * belong to the test and override environment variables. After these come files, some of which belong to the test.
  */
 final class TestPropertyOverrides {
 
@@ -53,7 +53,7 @@ final class TestPropertyOverrides {
         return below.stream().anyMatch(source -> has(source, name));
     }
 
-    /** The value of the property in the first of the test's files that has it, by the names of its elements; otherwise empty. */
+    /** The property's value in the first of the test's files that has it, by the names of its elements; else empty. */
     Map<String, Object> inFiles(String property) {
         ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
         return below.stream()

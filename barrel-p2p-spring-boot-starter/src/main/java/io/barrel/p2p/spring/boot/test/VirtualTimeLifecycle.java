@@ -6,8 +6,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Lets the thread that starts or closes a context use its in-memory cluster: Spring keeps contexts for tests on other threads, and closes the last ones when the
- * JVM ends. Takes the place of the bean that makes a node leave and waits for that in real time; this node leaves when it stops.
+ * Lets the thread that starts or closes a context use its in-memory cluster: Spring keeps contexts for tests on other
+ * threads, and closes the last ones when the JVM ends. Takes the place of the bean that makes a node leave and waits
+ * for that in real time; this node leaves when it stops.
  */
 final class VirtualTimeLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
 

@@ -187,7 +187,7 @@ class ConsoleAccessIT extends InBrowserTest {
         assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
     }
 
-    /** Goes through the views with a job, a reminder, an election and a key, each of which has buttons for an operator. */
+    /** Goes through the views with a job, a reminder, an election and a key, each with buttons for an operator. */
     private void assertNoButtons(NodeApplication application) {
         BarrelP2p node = application.node();
         node.schedules().schedule("invoices", Recurrence.every(Duration.ofDays(1)), run -> {});

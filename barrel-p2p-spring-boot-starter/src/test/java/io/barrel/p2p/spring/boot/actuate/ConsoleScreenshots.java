@@ -27,8 +27,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Makes the pictures of the documentation from real clusters. Not part of the build, for it writes into {@code docs/images}: CONTRIBUTING.md
- * has the command.
+ * Makes the pictures of the documentation from real clusters. Not part of the build, for it writes into
+ * {@code docs/images}: CONTRIBUTING.md has the command.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleScreenshots {

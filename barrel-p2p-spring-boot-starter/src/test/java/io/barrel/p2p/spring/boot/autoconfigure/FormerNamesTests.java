@@ -33,7 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 import org.springframework.util.ClassUtils;
 
-/** Each name that an auto-configuration has had in a release can be excluded, imported and ordered against. No bean is created. */
+/** Each name of a released auto-configuration can be excluded, imported and ordered against. No bean is created. */
 @SuppressWarnings("deprecation")
 class FormerNamesTests {
 

@@ -107,7 +107,7 @@ class MetricsReferenceTests {
         return without;
     }
 
-    /** The documented ones are what may become of a message; a payload that is too large is refused before it is one. */
+    /** The documented ones are what may become of a message; an oversized payload is refused before it is one. */
     private static void assertOutcomes(Map<String, String> registered, Map<String, String> documented) {
         Set<String> failures = Stream.of(MessagingFailure.values())
                 .map(MessagingFailure::word)

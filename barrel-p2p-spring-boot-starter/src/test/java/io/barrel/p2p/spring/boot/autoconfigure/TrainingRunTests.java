@@ -13,7 +13,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
-/** A training run ({@code spring.context.exit=onRefresh}) ends the JVM in {@link DefaultLifecycleProcessor#onRefresh}. */
+/** Training ({@code spring.context.exit=onRefresh}) ends the JVM in {@link DefaultLifecycleProcessor#onRefresh}. */
 class TrainingRunTests {
 
     @Test

@@ -71,7 +71,7 @@ enum SimKeys {
         };
     }
 
-    /** One class for a node: a {@code Date} equals a {@code Timestamp} but not the reverse, which no local cache survives. */
+    /** One class per node: a {@code Date} equals a {@code Timestamp} not vice versa, which no local cache survives. */
     @SuppressWarnings("JavaUtilDate") // as applications have them
     private static Date date(long millis, int node) {
         return switch (node) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Plays scenarios. {@code -Dsim.seed=42} runs one seed, {@code -Dsim.seeds=100000} runs that many from 0, or from {@code
- * -Dsim.from}. The first seed that fails is reduced to the steps that the failure needs, and printed.
+ * Plays scenarios. {@code -Dsim.seed=42} runs one seed, {@code -Dsim.seeds=100000} runs that many from 0, or from
+ * {@code -Dsim.from}. The first seed that fails is reduced to the steps that the failure needs, and printed.
  */
 final class SimSeeds {
 

@@ -45,7 +45,7 @@ import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfiguration;
 
-/** {@code barrel.p2p.cache.wrap}. {@code src/it/pre-release/cache-providers} has the providers that would displace Caffeine here. */
+/** {@code barrel.p2p.cache.wrap}. {@code src/it/pre-release/cache-providers} has providers that displace Caffeine. */
 @ExtendWith(OutputCaptureExtension.class)
 class WrapPropertyTests {
 

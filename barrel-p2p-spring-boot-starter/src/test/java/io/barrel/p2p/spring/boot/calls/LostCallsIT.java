@@ -46,7 +46,10 @@ class LostCallsIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    /** What a killed instance had, and what was on its way until the first connection was refused: half a second's calls. */
+    /**
+     * What a killed instance had, and what was on its way until the first connection was refused: half a second's
+     * calls.
+     */
     private static final int LOST_OVER_HTTP = 10;
 
     private static final String COOKIE = "a secret of this test";

@@ -52,7 +52,7 @@ class SecondRelease {
 
     record Address(String street, int number) {}
 
-    /** An order that follows from the number of pieces. One that the first release made, or passed on, has less to it. */
+    /** An order that follows from the number of pieces. One made or forwarded by the first release has less to it. */
     record Order(
             int pieces,
             String item,

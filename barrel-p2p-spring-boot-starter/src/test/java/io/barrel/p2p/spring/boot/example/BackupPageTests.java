@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs every command of docs/how-to/backup.md, in the order of the page, on a node that has the lines that the page shows. */
+/** Runs every command of docs/how-to/backup.md, in order, on a node that has the lines that the page shows. */
 class BackupPageTests {
 
     @Test

@@ -19,13 +19,13 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a page shows of Java is compiled by the build, its JSON can be read, and its dependencies are modules of this project. */
+/** A page's Java is compiled by the build, its JSON can be read, and its dependencies are modules of this project. */
 class CodeInPagesTests {
 
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
     private static final Pattern FENCE = Pattern.compile("(?m)^ *```(\\S*)$");
 
-    /** The first four are only shown; the others are checked here, by PropertiesInPagesTests or by the test of their page. */
+    /** The first four are only shown; the others are checked here, by PropertiesInPagesTests or by their page test. */
     private static final Set<String> LANGUAGES =
             Set.of("", "text", "promql", "dockerfile", "console", "java", "json", "properties", "sql", "xml", "yaml");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs every command of docs/reference/endpoint.md, in the order of the page, and compares the answer that it shows. */
+/** Runs every command of docs/reference/endpoint.md, in order, and compares the answer that it shows. */
 class EndpointPageTests {
 
     @Test

@@ -30,7 +30,7 @@ class LoggingPageTests {
     private static final List<String> SOURCES = List.of("src/main/java", "../barrel-p2p-core/src/main/java");
     private static final Pattern KEY = Pattern.compile("\\.addKeyValue\\(\\s*\"(\\w+)\"");
 
-    /** Spring Boot makes the format a property of the JVM, where it would be that of every application after this one. */
+    /** Spring Boot makes the format a system property, where it would be that of every application after this one. */
     @AfterAll
     static void forgetTheFormat() {
         System.clearProperty(LoggingSystemProperty.CONSOLE_STRUCTURED_FORMAT.getEnvironmentVariableName());

@@ -77,7 +77,7 @@ record Page(String text) {
         return text.replaceAll("(?ms)^ *```.*?^ *```$", "");
     }
 
-    /** The rows of the tables below a heading, up to the next of its level or above, cell by cell and without the head. */
+    /** The rows of the tables below a heading, up to the next of its level or above, by cell and without the head. */
     List<List<String>> rows(String heading) {
         Matcher begin =
                 Pattern.compile("(?m)^(#+) " + Pattern.quote(heading) + "$").matcher(text);

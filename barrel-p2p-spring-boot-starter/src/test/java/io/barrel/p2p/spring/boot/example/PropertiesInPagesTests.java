@@ -29,7 +29,7 @@ import org.springframework.core.io.ByteArrayResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Every block of YAML or properties in a page can be read, and what it sets is taken as a value of a property there is. */
+/** Every block of YAML or properties in a page can be read, and what it sets is a valid value of a known property. */
 class PropertiesInPagesTests {
 
     private static final Path METADATA = Path.of("target/classes/META-INF/spring-configuration-metadata.json");

@@ -23,8 +23,8 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 
 /**
- * What programs compiled against a release have taken from it, and japicmp does not compare: values of constants, which the
- * compiler copies, and where an annotation may stand and which attributes it needs.
+ * What programs compiled against a release have taken from it, and japicmp does not compare: values of constants, which
+ * the compiler copies, and where an annotation may stand and which attributes it needs.
  */
 class ReleasedApiTests {
 

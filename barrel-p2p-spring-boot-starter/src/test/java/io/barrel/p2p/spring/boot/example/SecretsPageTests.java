@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the files that docs/how-to/secrets.md lists, and their modes, against those of a running node, and runs its commands. */
+/** Checks the files docs/how-to/secrets.md lists, and their modes, against a running node, and runs its commands. */
 @Requires(HostFeature.POSIX_MODES)
 class SecretsPageTests {
 

@@ -31,7 +31,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Calls while nobody leads. The elections are those of nodes under virtual time; the test makes the scheduler's calls. */
+/** Calls while nobody leads. The elections are those of nodes in virtual time; the test makes the scheduler's calls. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
 class LeaderOnlyWaitTests {

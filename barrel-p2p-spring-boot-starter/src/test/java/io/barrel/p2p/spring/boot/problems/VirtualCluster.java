@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
-/** Spring Boot applications on the test kit's network in memory. Their nodes run on the test's thread, in virtual time. */
+/** Spring Boot applications on the test kit's in-memory network. Nodes run on the test's thread, in virtual time. */
 final class VirtualCluster implements AutoCloseable {
 
     private static final Duration STEP = Duration.ofMillis(250);

@@ -12,8 +12,8 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Stands in for JPA's manager, on a pool with auto-commit off: it binds a connection without marking it, and calls entity
- * listeners within the commit.
+ * Stands in for JPA's manager, on a pool with auto-commit off: it binds a connection without marking it, and calls
+ * entity listeners within the commit.
  */
 final class FlushingTransactionManager extends AbstractPlatformTransactionManager {
 

@@ -24,8 +24,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * The application of {@link ShedLockComparison}, with Spring Boot's one scheduler thread. It appends {@code <milliseconds>
- * <node> <task> begin|end} to the file {@code record} in its working directory.
+ * The application of {@link ShedLockComparison}, with Spring Boot's one scheduler thread. It appends
+ * {@code <milliseconds> <node> <task> begin|end} to the file {@code record} in its working directory.
  */
 @EnableScheduling
 @EnableSchedulerLock(defaultLockAtMostFor = "15s")

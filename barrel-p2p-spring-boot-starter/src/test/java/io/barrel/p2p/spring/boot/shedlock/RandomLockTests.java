@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random callers on nodes whose clocks differ and that crash, restart and are replaced, judged by the callers' own record.
- * {@code -Dlocks.seeds} plays more seeds.
+ * Random callers on nodes whose clocks differ and that crash, restart and are replaced, judged by the callers' own
+ * record. {@code -Dlocks.seeds} plays more seeds.
  */
 @Tag("long")
 class RandomLockTests {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What the instances of {@link FiveTasks} have written, and the figures that follow from it. Times are in milliseconds. */
+/** What the instances of {@link FiveTasks} wrote, and the figures that follow from it. Times are in milliseconds. */
 final class TaskRecord {
 
     /** @param end that of a killed run is its beginning */

@@ -75,8 +75,8 @@ public final class MemoryNetwork {
     }
 
     /**
-     * Lets hosts answer probes of a closed port with ICMP, on links that come up from now on. Without that, a crash looks like a
-     * power failure.
+     * Lets hosts answer probes of a closed port with ICMP, on links that come up from now on. Without that, a crash
+     * looks like a power failure.
      *
      * @param cutsReject whether a cut answers probes in the same way, as a firewall's REJECT rule does
      */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A disk for entries in memory, which outlives the processes of its host. It can be full, and can be lost. Any thread. */
+/** An in-memory disk, which outlives the processes of its host. It can be full, and can be lost. Any thread. */
 public final class MemoryStore implements EntryStore {
 
     private final Map<String, Map<ByteString, ReplicaEntry>> parts = new LinkedHashMap<>();

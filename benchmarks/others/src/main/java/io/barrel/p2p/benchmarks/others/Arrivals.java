@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** When this process saw each sequence number, by {@link System#nanoTime}, which is one clock for all processes on Linux. */
+/** When this process saw each sequence number, by {@link System#nanoTime}, one clock for all processes on Linux. */
 final class Arrivals {
 
     static final long MISSING = 0;

@@ -11,7 +11,7 @@ import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.spring.boot.service.P2pService;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
-/** This library through its starter. Nothing waits for the stage of a broadcast or write; one that fails counts as lost. */
+/** This library through its starter. Nothing awaits the stage of a broadcast or write; a failed one counts as lost. */
 final class BarrelOperations implements Operations {
 
     private final Pricing pricing;

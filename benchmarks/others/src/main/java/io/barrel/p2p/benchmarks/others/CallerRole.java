@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Calls the other process. A request is the number of a workload and the milliseconds for which to do it; the answer has its figures. */
+/** Calls the other process. A request is a workload's number and duration in ms; the answer has its figures. */
 record CallerRole(Side side) implements Worker.Role {
 
     static final String KIND = "caller";

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** An SVG image with a group of bars for each figure: medians, and a line from the least to the greatest value, as far as there is room. */
+/** An SVG image with a group of bars per figure: medians, and a line from minimum to maximum, as far as it fits. */
 final class Chart {
 
     private static final int COLUMNS = 2;

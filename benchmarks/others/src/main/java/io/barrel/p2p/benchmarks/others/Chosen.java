@@ -9,7 +9,7 @@ final class Chosen {
 
     private Chosen() {}
 
-    /** The constants that a property names, such as {@code BARREL,JGROUPS}, in the order of their declaration; all if it is empty. */
+    /** The constants that a property names, such as {@code BARREL,JGROUPS}, in declared order; all if it is empty. */
     static <E extends Enum<E>> Set<E> of(String property, Class<E> type) {
         String names = System.getProperty(property, "");
         return names.isEmpty()

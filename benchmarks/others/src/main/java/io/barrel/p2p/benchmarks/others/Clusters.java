@@ -10,7 +10,7 @@ interface Clusters {
     /**
      * Starts a member. It may return before the member knows others.
      *
-     * @param heard called with each broadcast of another member, and perhaps with its own; the payload is only valid during the call
+     * @param heard gets each broadcast of another member, and perhaps its own; the payload is valid during the call
      */
     Member start(Place place, Consumer<ByteBuffer> heard) throws Exception;
 
@@ -38,7 +38,7 @@ interface Clusters {
         /** Sends a payload to all members. */
         void broadcast(byte[] payload) throws Exception;
 
-        /** Stands for leader, and offers to run a job that one member runs at a time. Nothing is to do where the oldest member leads. */
+        /** Campaigns, and offers to run a job that one member runs at a time. A no-op where the oldest member leads. */
         default void campaign(Runnable job) {}
 
         /** The port of the leader as far as it knows; 0 if there is none. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The processes of one {@link Variant}: each {@link PacedApplication}, followed by the server that they need, if any. */
+/** The processes of one {@link Variant}: each {@link PacedApplication}, followed by the server they need, if any. */
 record Deployment(List<Child> applications, List<Child> processes) {
 
     static List<String> options(Middleware middleware) {

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Kills members and starts them again: in turn the leader, and the one that runs the job or, without a job, one that does not lead. */
+/** Kills and restarts members: in turn the leader, and the one that runs the job or, without a job, a follower. */
 final class Failover {
 
     private static final int KILLS = Integer.getInteger("bench.kills", 4);

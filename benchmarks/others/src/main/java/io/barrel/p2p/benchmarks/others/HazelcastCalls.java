@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of two. A request is a task for the other member's executor; a message without a reply goes through a topic. */
+/** A cluster of two. A request is a task for the other member's executor; a one-way message goes through a topic. */
 final class HazelcastCalls implements Calls {
 
     private static final String NAME = "tally";

@@ -9,7 +9,9 @@ final class Hazelcasts {
 
     private Hazelcasts() {}
 
-    /** The configuration of a member that is bound to one address, reports nothing to anybody, and finds others by address only. */
+    /**
+     * The configuration of a member that is bound to one address, has no telemetry, and finds others by address only.
+     */
     static Config configuration(Place place) {
         Config config = new Config()
                 .setClusterName("benchmarks")

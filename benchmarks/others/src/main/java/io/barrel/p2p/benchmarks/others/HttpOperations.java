@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-/** {@link RestClient} to Tomcat, through Apache HttpClient, which Spring Boot prefers and which does its I/O on the calling thread. */
+/** {@link RestClient} to Tomcat, through Apache HttpClient, which Spring Boot prefers and which runs on the caller. */
 @RestController
 final class HttpOperations implements Operations {
 

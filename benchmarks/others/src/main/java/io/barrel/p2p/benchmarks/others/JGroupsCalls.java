@@ -87,7 +87,7 @@ final class JGroupsCalls implements Calls {
             }
         }
 
-        /** Its flow control limits bytes, and the window the number of messages: without that, small ones are ten times slower. */
+        /** Its flow control limits bytes, and the window messages: without that, small ones are ten times slower. */
         @Override
         public void send(ByteBuffer payload, Consumer<@Nullable Throwable> done) {
             try {

@@ -11,13 +11,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Measures clusters of processes, with each system in turn (benchmarks/README.md). Each round starts new ones, and measures all rows with them. */
+/** Measures clusters of processes, with each system in turn (benchmarks/README.md). Each round starts new ones. */
 public final class ManyNodes {
 
     private static final int MEMBERS = Integer.getInteger("bench.members", 10);
     private static final int KEYS = 100_000;
 
-    /** Many processes on few processors: none may take the others' time to compile well. Only a full map makes the heap grow. */
+    /** Many processes on few CPUs: none may take the others' time to compile well. Only a full map grows the heap. */
     private static final List<String> OPTIONS =
             List.of("-Xms128m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a cluster. Times are those of {@link System#nanoTime}, which is the same clock in all processes of a Linux machine. Requests and their answers:
+ * A member of a cluster. Times are those of {@link System#nanoTime}, which is the same clock in all processes of a
+ * Linux machine. Requests and their answers:
  *
  * <pre>
  * members 10     when it knew and trusted so many members

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * A network namespace for each member, so that the kernel limits the rate of ICMP as between hosts. Their bridge has a namespace too, so nothing
- * connects them to the machine's network. Needs root and {@code ip}.
+ * A network namespace for each member, so that the kernel limits the rate of ICMP as between hosts. Their bridge has a
+ * namespace too, so nothing connects them to the machine's network. Needs root and {@code ip}.
  */
 final class Namespaces implements Network {
 

@@ -6,7 +6,7 @@ import java.util.List;
 /** Where the members of a cluster run, by their numbers from 0. */
 interface Network extends AutoCloseable {
 
-    /** For so many members: {@link Namespaces} if the system property {@code bench.namespaces} is true, and else loopback. */
+    /** For so many members: {@link Namespaces} if property {@code bench.namespaces} is true, else loopback. */
     static Network chosen(int members) {
         return Namespaces.CHOSEN ? Namespaces.create(members) : new Loopback(Place.free(members));
     }

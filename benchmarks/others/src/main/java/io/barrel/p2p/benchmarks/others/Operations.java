@@ -1,6 +1,6 @@
 package io.barrel.p2p.benchmarks.others;
 
-/** The bean through which a {@link PacedApplication} uses its system. It reports what it receives to {@link Arrivals}. */
+/** The bean through which a {@link PacedApplication} uses its system. Reports what it receives to {@link Arrivals}. */
 interface Operations {
 
     /** The name of the service, cache, topic and map. */

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** Measures Spring Boot applications at ordinary rates, in their first and fifth minute, with each system in turn (benchmarks/README.md). Needs Linux. */
+/**
+ * Measures Spring Boot applications at ordinary rates, in their first and fifth minute, with each system in turn
+ * (benchmarks/README.md). Needs Linux.
+ */
 public final class Paced {
 
     private final Settings settings = Settings.ofSystem();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 
-/** A Spring Boot application with Spring MVC, Actuator and one {@link Middleware}. It answers the requests of a {@link PacedRun}. */
+/** A Spring Boot application with Spring MVC, Actuator and one {@link Middleware}. It serves a {@link PacedRun}. */
 public final class PacedApplication implements Worker.Role {
 
     /** The index of the application that is called. */
@@ -40,7 +40,7 @@ public final class PacedApplication implements Worker.Role {
         arrivals = context.getBean(Arrivals.class);
     }
 
-    /** Arguments: the system, the directory that all processes know, this application's address, and the addresses of all. */
+    /** Arguments: the system, the shared directory, this application's address, and the addresses of all. */
     public static void main(String[] arguments) {
         Place place = Place.of(List.of(arguments).subList(2, arguments.length), Path.of(arguments[1]));
         Worker.run(() -> new PacedApplication(Middleware.valueOf(arguments[0]), place));

@@ -24,8 +24,8 @@ final class Pacer {
             Executors.newFixedThreadPool(THREADS, new CustomizableThreadFactory("sender-"));
 
     /**
-     * Keeps a fixed schedule. An operation whose thread is still busy counts from when it was due, which avoids coordinated omission. Any other counts from
-     * when its thread wakes up, which leaves out the latency of the timer.
+     * Keeps a fixed schedule. An operation whose thread is still busy counts from when it was due, which avoids
+     * coordinated omission. Any other counts from when its thread wakes up, which leaves out the latency of the timer.
      */
     long[] paced(IntConsumer operation, int first, int count, int perSecond)
             throws InterruptedException, ExecutionException {

@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). For the warm figures, each has two processes
- * of its own, which rest while the others are measured. For those of the first seconds, each measurement has two new ones.
+ * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). For the warm
+ * figures, each has two processes of its own, which rest while the others are measured. For those of the first seconds,
+ * each measurement has two new ones.
  */
 public final class Pairs {
 

@@ -34,7 +34,7 @@ final class Rest {
         results.add(new Figure("At rest, memory of a member", "MB"), memory(cluster) / MEGABYTE / cluster.size());
     }
 
-    /** Nanoseconds by thread. The sum for a process is told in steps of 10 ms, which is all that it takes in a second or two. */
+    /** Nanoseconds by thread. A process's sum has steps of 10 ms, which is all that it takes in a second or two. */
     private static Map<Path, Long> processorTimes(RunningCluster cluster) throws IOException {
         Map<Path, Long> times = new HashMap<>();
         for (Child member : cluster.members()) {

@@ -47,7 +47,7 @@ final class Results {
             System.err.println(title + ": " + figure.what() + ": " + Comparison.number(value) + " " + figure.unit());
         }
 
-        /** Adds the value of something of which a round has too few for percentiles: they are taken of all rounds together. */
+        /** Adds a value of which a round has too few for percentiles: they are taken of all rounds together. */
         void addEvent(Figure figure, double value) {
             events.add(figure);
             add(figure, value);
@@ -69,8 +69,8 @@ final class Results {
     }
 
     /**
-     * Writes what there is so far: a Markdown table with the median, the least and the greatest value, below it what failed, and beside it a
-     * {@link Chart}.
+     * Writes what there is so far: a Markdown table with the median, the least and the greatest value, below it what
+     * failed, and beside it a {@link Chart}.
      *
      * @param output file of the table; the chart's ends in {@code .svg}
      * @param heading stands above the table

@@ -27,7 +27,7 @@ final class RunningCluster {
         this.contacts = IntStream.range(0, size).mapToObj(network::address).toList();
     }
 
-    /** Starts one member and then all others at once, so that none founds a cluster of its own. Returns when each knew all. */
+    /** Starts one member and then all others at once, so none founds its own cluster. Returns when each knew all. */
     long form() throws IOException {
         start(0, contacts.subList(0, 1)).ask("members 1");
         for (int number = 1; number < contacts.size(); number++) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  */
 record Usage(long nanos, long compilerNanos, long switches) {
 
-    /** With four processors or more, a JVM ends idle compiler threads, whose time could then no longer be told from the rest. */
+    /** With four CPUs or more, a JVM ends idle compiler threads, whose time could no longer be told from the rest. */
     static final List<String> OPTIONS = Runtime.getRuntime().availableProcessors() < 4
             ? List.of()
             : List.of("-XX:-UseDynamicNumberOfCompilerThreads");

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what is sent, and asks the other process how much it has: for systems in which a request can overtake a message, or that drop messages when too many
- * wait. Used by one thread.
+ * Counts what is sent, and asks the other process how much it has: for systems in which a request can overtake a
+ * message, or that drop messages when too many wait. Used by one thread.
  */
 final class Window {
 
@@ -36,7 +36,7 @@ final class Window {
         bytes += size;
     }
 
-    /** Waits until few enough are on their way. Asks when there are half as many, so that messages go on while the answer comes. */
+    /** Waits until few enough are in flight. Asks when half remain, so that messages go on while the answer comes. */
     void awaitRoom() {
         if (isMissing(MOST_MESSAGES / 2, MOST_BYTES / 2)) {
             if (asked == null) {

@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program of the processes that talk to each other, each with one system. It answers each line on its standard input with a line, and ends with its
- * input, which also happens when the process that started it ends.
+ * The program of the processes that talk to each other, each with one system. It answers each line on its standard
+ * input with a line, and ends with its input, which also happens when the process that started it ends.
  */
 public final class Worker {
 

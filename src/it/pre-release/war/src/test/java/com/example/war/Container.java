@@ -22,8 +22,9 @@ import org.apache.catalina.startup.ContextConfig;
 import org.apache.catalina.startup.Tomcat;
 
 /**
- * A process with Tomcat and nothing of the application. Like Tomcat's manager, it deploys and undeploys on request threads. Unlike a default
- * installation, it never renews those threads, so that a thread-local value stays where it was left.
+ * A process with Tomcat and nothing of the application. Like Tomcat's manager, it deploys and undeploys on request
+ * threads. Unlike a default installation, it never renews those threads, so that a thread-local value stays where it
+ * was left.
  */
 public final class Container extends HttpServlet {
 
@@ -110,8 +111,8 @@ public final class Container extends HttpServlet {
     }
 
     /**
-     * Java 17 remembers the last record class whose methods it has linked (JDK-8078641), with or without a node. That pins one class loader until the
-     * next deployment; here a record of this class loader takes its place.
+     * Java 17 remembers the last record class whose methods it has linked (JDK-8078641), with or without a node. That
+     * pins one class loader until the next deployment; here a record of this class loader takes its place.
      */
     private static void evictRecordCaches() {
         record Other(String component) {}

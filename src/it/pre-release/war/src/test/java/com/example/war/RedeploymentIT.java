@@ -42,7 +42,10 @@ class RedeploymentIT {
         }
     }
 
-    /** Its native library never deletes the JNI global reference to the {@code BoringSSLSessionTicketCallback} of a server's TLS context. */
+    /**
+     * Its native library never deletes the JNI global reference to the {@code BoringSSLSessionTicketCallback} of a
+     * server's TLS context.
+     */
     @Test
     void incubatorCodecLeavesOnlyTheClassLoaders() throws Exception {
         try (TomcatProcess tomcat = new TomcatProcess("incubator", Codec.INCUBATOR)) {
@@ -113,8 +116,8 @@ class RedeploymentIT {
     }
 
     /**
-     * It takes more than one collection, because finalizers free the codec's TLS contexts, and up to a minute, until the JDK's idle process reaper
-     * has ended.
+     * It takes more than one collection, because finalizers free the codec's TLS contexts, and up to a minute, until
+     * the JDK's idle process reaper has ended.
      */
     private void assertNoLeak(TomcatProcess tomcat, int pinned) throws Exception {
         softly.assertThatCode(() -> await().atMost(PATIENCE)

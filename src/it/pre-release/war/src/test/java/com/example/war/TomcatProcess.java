@@ -116,7 +116,7 @@ final class TomcatProcess implements AutoCloseable {
         return Integer.parseInt(post("/loaders"));
     }
 
-    /** What Tomcat says of threads, thread-local values and JDBC drivers that were left, and of classes that were loaded too late. */
+    /** Tomcat's report of threads, thread-local values and JDBC drivers left behind, and of classes loaded too late. */
     List<String> leakWarnings() throws IOException {
         return log().lines()
                 .filter(line -> line.contains("The web application [")

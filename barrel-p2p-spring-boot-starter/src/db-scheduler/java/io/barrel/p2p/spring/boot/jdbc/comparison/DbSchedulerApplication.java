@@ -19,7 +19,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The application of {@link DbSchedulerComparison} with db-scheduler. Only the Maven profile of the comparison compiles it. */
+/**
+ * The application of {@link DbSchedulerComparison} with db-scheduler. Only the Maven profile of the comparison compiles
+ * it.
+ */
 @Import(DatabaseBeans.class)
 public final class DbSchedulerApplication extends Contender {
 

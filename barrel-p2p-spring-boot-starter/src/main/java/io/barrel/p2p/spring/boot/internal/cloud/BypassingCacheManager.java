@@ -8,8 +8,8 @@ import org.springframework.cache.Cache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 /**
- * The caches of Spring Cloud LoadBalancer, but without instances of this cluster. The load balancer would use a cached list for 35 s, with
- * instances that are gone; a look-up in the registry costs no more than one in the cache.
+ * The caches of Spring Cloud LoadBalancer, but without instances of this cluster. The load balancer would use a cached
+ * list for 35 s, with instances that are gone; a look-up in the registry costs no more than one in the cache.
  */
 public final class BypassingCacheManager implements LoadBalancerCacheManager {
 

@@ -10,8 +10,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 
 /**
- * Publishes a {@link HeartbeatEvent} when web endpoints are added, changed or removed, so that Spring Cloud notices it. The event's value
- * is a number that grows with each change. Called on the thread of the node's events.
+ * Publishes a {@link HeartbeatEvent} when web endpoints are added, changed or removed, so that Spring Cloud notices it.
+ * The event's value is a number that grows with each change. Called on the thread of the node's events.
  */
 public final class HeartbeatPublisher {
 

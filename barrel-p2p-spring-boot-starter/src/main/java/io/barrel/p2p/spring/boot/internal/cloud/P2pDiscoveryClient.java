@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** Finds the web endpoints of the cluster's members. Any thread; never blocks, because every node holds the whole registry. */
+/** Finds the members' web endpoints. Any thread; never blocks, because every node holds the whole registry. */
 public final class P2pDiscoveryClient implements DiscoveryClient {
 
     private final WebInstances instances;

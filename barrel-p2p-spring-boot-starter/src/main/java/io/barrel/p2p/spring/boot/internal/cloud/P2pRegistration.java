@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
- * This application's own web endpoint as it is announced. Before the web server is up only the service's name is known, and all other
- * methods throw {@link IllegalStateException}. After the endpoint was withdrawn, it keeps the values that were announced last. Any thread.
+ * This application's own web endpoint as it is announced. Before the web server is up only the service's name is known,
+ * and all other methods throw {@link IllegalStateException}. After the endpoint was withdrawn, it keeps the values that
+ * were announced last. Any thread.
  */
 public final class P2pRegistration implements Registration {
 

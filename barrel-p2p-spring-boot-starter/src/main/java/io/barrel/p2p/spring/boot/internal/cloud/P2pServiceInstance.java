@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The web endpoint of one member. Only the form of its host, port and scheme is checked. Nothing verifies that they belong to the member,
- * or that its other metadata is true.
+ * The web endpoint of one member. Only the form of its host, port and scheme is checked. Nothing verifies that they
+ * belong to the member, or that its other metadata is true.
  */
 final class P2pServiceInstance implements ServiceInstance {
 
@@ -99,7 +99,7 @@ final class P2pServiceInstance implements ServiceInstance {
         return node;
     }
 
-    /** The member's name. It is unique, because a member has one endpoint for a service, and stays the same after a restart. */
+    /** The member's name. It is unique, because a member has one endpoint for a service, and survives a restart. */
     @Override
     public String getInstanceId() {
         return node.value();

@@ -46,7 +46,7 @@ public record WebAnnouncement(
         metadata = Map.copyOf(metadata);
     }
 
-    /** Names of Compose services may contain an underscore, but instances of Spring Cloud have a {@link java.net.URI}, which does not allow it. */
+    /** Compose service names may have underscores, but the {@link java.net.URI} of a Spring Cloud instance may not. */
     private static void requireNoUnderscore(String property, String host) {
         if (host.indexOf('_') >= 0) {
             throw new InvalidConfigurationException(

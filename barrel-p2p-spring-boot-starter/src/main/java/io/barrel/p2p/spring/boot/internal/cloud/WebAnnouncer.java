@@ -27,8 +27,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Announces the application's web endpoint while the application accepts traffic, and withdraws it before anything else stops. After that
- * the web server runs on for a while, to serve callers that have already chosen this instance.
+ * Announces the application's web endpoint while the application accepts traffic, and withdraws it before anything else
+ * stops. After that the web server runs on for a while, to serve callers that have already chosen this instance.
  */
 public final class WebAnnouncer
         implements SmartLifecycle,
@@ -98,7 +98,7 @@ public final class WebAnnouncer
         }
     }
 
-    /** Checks the endpoint at once, so that the application does not start with a setting that other members could not use. */
+    /** Checks the endpoint at once, so that startup fails on a setting that other members could not use. */
     @Override
     public void start() {
         running = true;
@@ -212,7 +212,7 @@ public final class WebAnnouncer
         stop(() -> {}, false);
     }
 
-    /** Withdraws the endpoint at once, and calls back when no caller can choose it any more; at once if there is no other member. */
+    /** Withdraws the endpoint at once, and calls back when no caller can choose it any more; at once on a lone node. */
     @Override
     public void stop(Runnable callback) {
         stop(callback, true);

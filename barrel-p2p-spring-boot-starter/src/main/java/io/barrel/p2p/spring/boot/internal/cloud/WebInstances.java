@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The web endpoints in the service registry of this node. Endpoints that cannot be called are left out and logged once. Any thread; never
- * blocks.
+ * The web endpoints in the service registry of this node. Endpoints that cannot be called are left out and logged once.
+ * Any thread; never blocks.
  */
 public final class WebInstances {
 
@@ -68,8 +68,8 @@ public final class WebInstances {
     }
 
     /**
-     * The web endpoints of an application. Its name is not case-sensitive, as in a URL. Endpoints with exactly this name come first, and
-     * among them that of this node. Endpoints of avoided members are returned only if there are no others.
+     * The web endpoints of an application. Its name is case-insensitive, as in a URL. Endpoints with exactly this name
+     * come first, and among them this node's. Endpoints of avoided members are returned only if there are no others.
      */
     public List<P2pServiceInstance> of(String application) {
         List<P2pServiceInstance> same = announcedAs(application);
@@ -131,7 +131,7 @@ public final class WebInstances {
         return instances;
     }
 
-    /** The registry creates a new list at each change. Comparing the contents would take as long as reading them again. */
+    /** The registry creates a new list at each change. Comparing the contents would take as long as rereading them. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(List<ServiceInstance> one, List<ServiceInstance> other) {
         return one == other;

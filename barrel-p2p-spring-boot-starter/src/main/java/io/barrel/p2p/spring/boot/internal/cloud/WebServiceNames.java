@@ -3,8 +3,8 @@ package io.barrel.p2p.spring.boot.internal.cloud;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of web endpoints in the service registry: {@code web:} and the application's name, so that they cannot be confused with the
- * service of a {@code @P2pService} bean.
+ * The names of web endpoints in the service registry: {@code web:} and the application's name, so that they cannot be
+ * confused with the service of a {@code @P2pService} bean.
  */
 public final class WebServiceNames {
 

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.PropertyResolver;
 
 /**
- * Finds the addresses of members' consoles: in the pair {@value #KEY} of their metadata, or else from the web endpoint that an application
- * with Spring Cloud announces. Only plain HTTP and HTTPS addresses are accepted. Any thread.
+ * Finds the addresses of members' consoles: in the pair {@value #KEY} of their metadata, or else from the web endpoint
+ * that an application with Spring Cloud announces. Only plain HTTP and HTTPS addresses are accepted. Any thread.
  */
 public final class ConsoleAddresses {
 
-    /** The key in the metadata. Its value is a URL; without a host, as in {@code http://:8080/actuator/p2p}, the node's own is used. */
+    /** The metadata key of a URL; without a host, as in {@code http://:8080/actuator/p2p}, the node's own is used. */
     public static final String KEY = "console";
 
     private static final int MAX_LENGTH = 500;

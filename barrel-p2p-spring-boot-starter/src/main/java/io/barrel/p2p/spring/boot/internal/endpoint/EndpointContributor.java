@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.endpoint;
 
 /**
- * Adds what a capability shows and does at the {@code p2p} endpoint, over HTTP and JMX. All beans of this type are called in their order,
- * and the summary has their lines in the same order.
+ * Adds what a capability shows and does at the {@code p2p} endpoint, over HTTP and JMX. All beans of this type are
+ * called in their order, and the summary has their lines in the same order.
  */
 @FunctionalInterface
 public interface EndpointContributor {

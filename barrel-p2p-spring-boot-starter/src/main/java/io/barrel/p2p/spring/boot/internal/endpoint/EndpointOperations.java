@@ -16,8 +16,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.OperationType;
 
 /**
- * All operations that {@link EndpointContributor}s add to the {@code p2p} endpoint. They run on the caller's thread and may block; an
- * operation that refuses a call throws {@link P2pOperationException}. Results are written as JSON.
+ * All operations that {@link EndpointContributor}s add to the {@code p2p} endpoint. They run on the caller's thread and
+ * may block; an operation that refuses a call throws {@link P2pOperationException}. Results are written as JSON.
  */
 public final class EndpointOperations {
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Calls the node for operations of the endpoint and turns each failure into a {@link P2pOperationException}. Any thread. */
+/** Calls the node for endpoint operations and turns each failure into a {@link P2pOperationException}. Any thread. */
 public final class NodeCalls {
 
     /** Longer than the node's own limit for a join, so that no caller waits forever. */
@@ -46,7 +46,7 @@ public final class NodeCalls {
         }
     }
 
-    /** The response if a map, reminder or job is unknown: 404, or 503 from a running node that may just not have received it. */
+    /** The response if a map, reminder or job is unknown: 404, or 503 from a running node that may not have it yet. */
     public static P2pOperationException absent(BarrelP2p node, String error, String reason) {
         SyncState state = node.synchronization().status().state();
         if (state == SyncState.SYNCHRONIZED || state == SyncState.STOPPED) {

@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An operation of the endpoint was refused or failed. Has the HTTP status of the response; the message is meant for the operator. */
+/** An endpoint operation was refused or failed. Has the HTTP status; the message is meant for the operator. */
 public final class P2pOperationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -61,7 +61,7 @@ public final class P2pOperationException extends RuntimeException {
         return unavailable("not_running", "The node is stopped.");
     }
 
-    /** Turns a failure inside the node into a response for the operator. An unexpected failure is logged and its text is not sent. */
+    /** Turns a failure inside the node into a response for the operator. An unexpected one is only logged, not sent. */
     public static P2pOperationException of(Throwable failure) {
         if (failure instanceof P2pOperationException known) {
             return known;

@@ -15,7 +15,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  * A connection that takes no part in the application's transactions. Each statement commits by itself, so a process
  * that pauses or is cut off holds no lock, and each has a query timeout and a network timeout.
  *
- * <p>The connection is taken from the pool at the first call, and kept until it breaks or this object is closed. Used by one thread at a time.
+ * <p>Borrows a connection at the first call, and keeps it until it breaks or this is closed. One thread at a time.
  */
 public final class AutoCommitConnection implements AutoCloseable {
 
@@ -38,8 +38,8 @@ public final class AutoCommitConnection implements AutoCloseable {
     }
 
     /**
-     * Queries whose result no default of the session spoils, on tables that no transaction of the application writes. They
-     * are sent without the statements that override those defaults.
+     * Queries whose result no default of the session spoils, on tables that no transaction of the application writes.
+     * They are sent without the statements that override those defaults.
      */
     record PlainRead<T>(Work<T> queries) implements Work<T> {
         @Override

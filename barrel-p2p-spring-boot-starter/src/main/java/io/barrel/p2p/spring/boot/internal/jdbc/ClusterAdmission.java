@@ -28,7 +28,7 @@ public final class ClusterAdmission {
         return refused;
     }
 
-    /** Waits for the answer to a node that has just started, and throws an {@link IllegalStateException} if it is refused. */
+    /** Waits for the answer to a starting node, and throws an {@link IllegalStateException} if it is refused. */
     public void require() {
         if (!await()) {
             throw new IllegalStateException(NodeRegistry.REFUSED);

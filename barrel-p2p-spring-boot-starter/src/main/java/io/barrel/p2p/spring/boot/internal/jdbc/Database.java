@@ -48,7 +48,7 @@ public final class Database {
         this(dataSource, () -> null, "p2p_", cluster);
     }
 
-    /** Creates an instance with the qualified transaction manager, which is looked up at each use, and a prefix for the tables. */
+    /** Creates an instance with the qualified transaction manager, looked up at each use, and a table prefix. */
     public Database(
             DataSource dataSource,
             Supplier<? extends @Nullable Object> transactionManager,
@@ -123,7 +123,7 @@ public final class Database {
         return new JdbcTemplate(dataSource);
     }
 
-    /** Reads or changes settings of the calling thread's connection, without the proxy that a template would make for it. */
+    /** Reads or changes settings of the calling thread's connection, without the proxy that a template would make. */
     <T> T withTransactionConnection(ConnectionCallback<T> work) {
         Connection connection = DataSourceUtils.getConnection(dataSource);
         try {

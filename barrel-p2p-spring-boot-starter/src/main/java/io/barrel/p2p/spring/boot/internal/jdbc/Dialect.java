@@ -41,7 +41,7 @@ public enum Dialect {
         return name().equalsIgnoreCase(product) || (this == MYSQL && product.equals("MariaDB"));
     }
 
-    /** Whether a write failed because the session or the server is read-only. MySQL and its driver say so only in words. */
+    /** Whether a write failed because the session or server is read-only. MySQL and its driver say so only in text. */
     static boolean isReadOnly(DataAccessException failure) {
         return failure.getCause() instanceof SQLException cause
                 && ("25006".equals(cause.getSQLState())

@@ -28,8 +28,8 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Discovery through the table {@code p2p_node}.
  *
- * <p>A node reads the table only after it has written its row, so of any two nodes, the later one finds the earlier. That
- * is why a node that is synchronized need not read for each look-up: newcomers dial it.
+ * <p>A node reads the table only after it has written its row, so of any two nodes, the later one finds the earlier.
+ * That is why a node that is synchronized need not read for each look-up: newcomers dial it.
  *
  * <p>Any thread; statements are made by one at a time.
  */
@@ -38,8 +38,8 @@ public final class JdbcDiscovery implements NodeRegistry {
     static final String LOGGER = "io.barrel.p2p.spring.boot.jdbc.JdbcDiscovery";
 
     /**
-     * Of the nodes that may be running, the oldest comes first: nodes that start together then join through the same one,
-     * and the rows of a crash loop come after it. The other rows follow, freshest first.
+     * Of the nodes that may be running, the oldest comes first: nodes that start together then join through the same
+     * one, and the rows of a crash loop come after it. The other rows follow, freshest first.
      */
     private static final Comparator<Row> BEST_FIRST = Comparator.<Row>comparingLong(
                     row -> Math.max(FRESH.toMillis(), row.ageMillis()))
@@ -148,7 +148,7 @@ public final class JdbcDiscovery implements NodeRegistry {
         return listed();
     }
 
-    /** An expired row may be from a dump, and lead to another environment. If its node uses this table, it renews the row. */
+    /** An expired row may be from a dump and lead to another environment. If its node uses this table, it renews it. */
     private List<Contact> listed() {
         return rows.values().stream()
                 .filter(row -> !row.isExpired())
@@ -247,7 +247,7 @@ public final class JdbcDiscovery implements NodeRegistry {
         }
     }
 
-    /** Sixteen bits tell two cookies apart, and do not identify one. While the cookie is being changed, none is on record. */
+    /** Sixteen bits tell two cookies apart, and do not identify one. While the cookie changes, none is on record. */
     private long tagOf(AuthConfig auth) {
         byte[] mac =
                 auth.cookie().newMac().doFinal(("registry " + database.cluster()).getBytes(StandardCharsets.UTF_8));

@@ -42,7 +42,10 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
      */
     public record Status(int held, @Nullable String failure) {}
 
-    /** Creates an arbiter without a connection. A statement may take a third of the duration of a lease, within 1 to 15 s. */
+    /**
+     * Creates an arbiter without a connection. A statement may take a third of the duration of a lease, within 1 to 15
+     * s.
+     */
     public JdbcLeaseArbiter(Database database, Duration leaseDuration) {
         this.database = database;
         this.table = new LeaseTable(database);

@@ -22,8 +22,8 @@ import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.util.StringUtils;
 
 /**
- * The table {@code p2p_entry} as the shared store of one run of a node. It keeps one connection of the pool, so that a write
- * which is awaited in a transaction never waits for the pool. Each statement commits by itself.
+ * The table {@code p2p_entry} as the shared store of one run of a node. It keeps one connection of the pool, so that a
+ * write which is awaited in a transaction never waits for the pool. Each statement commits by itself.
  */
 public final class JdbcSharedStore implements SharedStore {
 
@@ -153,8 +153,8 @@ public final class JdbcSharedStore implements SharedStore {
     }
 
     /**
-     * Commits a change, which waits for a semi-synchronous replica: a retry that finds its rows does not. In PostgreSQL it
-     * does, because it logs its locks on them.
+     * Commits a change, which waits for a semi-synchronous replica: a retry that finds its rows does not. In PostgreSQL
+     * it does, because it logs its locks on them.
      */
     private void confirm(SkewLimit limit) {
         List<SharedRow> row = List.of(SharedRow.of(entry(barrierKey, new byte[Long.BYTES], null), true));

@@ -20,7 +20,7 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
  */
 final class KeptConnection {
 
-    /** With a statement that runs into its timeout, and its retry, a connection is still held for less than a minute. */
+    /** With a statement that times out, and its retry, a connection is still held for less than a minute. */
     static final long PERIOD_MILLIS = 25_000;
 
     /** How long a call waits for the exchange that it has begun. */
@@ -48,7 +48,7 @@ final class KeptConnection {
         this.current = new AutoCommitConnection(database, timeoutMillis);
     }
 
-    /** As {@link AutoCommitConnection#call}. If the connection stays busy for that long, it takes another from the pool. */
+    /** As {@link AutoCommitConnection#call}. If the connection stays busy that long, it takes another from the pool. */
     <T extends @Nullable Object> T call(long waitMillis, AutoCommitConnection.Work<T> work) {
         exchangeEarly();
         if (!tryLock(waitMillis)) {
@@ -62,7 +62,7 @@ final class KeptConnection {
         }
     }
 
-    /** The best moment is just before a call: if the pool has moved to another server, a lease is checked there at once. */
+    /** The best moment is before a call: if the pool has moved to another server, a lease is checked there at once. */
     private void exchangeEarly() {
         try {
             Future<?> begun = current.isOpen() ? exchangeIfOlder(periodMillis * 7 / 10) : null;

@@ -17,12 +17,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * The statements on {@code p2p_lease}, each of which commits by itself. Times are those of the database. Any thread.
  *
  * <p>A lease has a row for each scope that has used it. While a rolling update turns a scope on, two rows stand for one
- * lease. So a node first takes its own row and then reads the others, and of two that do so at once at least one sees the
- * other and backs out.
+ * lease. So a node first takes its own row and then reads the others, and of two that do so at once at least one sees
+ * the other and backs out.
  */
 final class LeaseTable {
 
-    /** Locks have no fencing token, so their rows may go, and applications make up their names. Other rows stay, for their terms. */
+    /** Locks have no fencing token and arbitrary names, so their rows may go. Other rows stay for their terms. */
     private static final String LOCK = "lock:";
 
     /** So many rows of free locks stay, so that a fixed set of names causes no deletes. */
@@ -148,7 +148,7 @@ final class LeaseTable {
         return rows == 1;
     }
 
-    /** As {@link LeaseArbiter#renew}. Counting the renewals changes the row each time, as MySQL's useAffectedRows needs. */
+    /** As {@link LeaseArbiter#renew}. Counting renewals changes the row each time, as MySQL's useAffectedRows needs. */
     boolean renew(JdbcTemplate jdbc, LeaseRequest request) {
         int rows = jdbc.update(
                 sql("""

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits how long our own statements wait for a response on a connection of the application. Needs no round trip. One thread. */
+/** Limits how long our statements await a response on an application's connection. Needs no round trip. One thread. */
 public final class NetworkTimeout {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.NetworkTimeout");

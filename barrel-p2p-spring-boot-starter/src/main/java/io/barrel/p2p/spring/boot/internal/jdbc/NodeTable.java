@@ -88,7 +88,7 @@ final class NodeTable {
         }
     }
 
-    /** The tag of the cookie that is on record; 0 if there is none. It is in {@code p2p_entry}, whose rows do not expire. */
+    /** The tag of the cookie on record; 0 if there is none. It is in {@code p2p_entry}, whose rows do not expire. */
     long readCookieTag() {
         String sql = "select checksum from p2p_entry where cluster_name = ? and replica = 'cookie'";
         return call(jdbc -> jdbc.query(database.sql(sql), (row, index) -> row.getLong(1), database.cluster())).stream()

@@ -67,7 +67,7 @@ public final class OutboxTable {
         return database.sql("p2p_outbox");
     }
 
-    /** Whether the transaction of the calling thread is in the database from which rows are read. Needs no round trip. */
+    /** Whether the calling thread's transaction is in the database from which rows are read. Needs no round trip. */
     public boolean isInTransactionDatabase() {
         Location known = location;
         String url = database.withTransactionConnection(Routing::url);
@@ -78,7 +78,7 @@ public final class OutboxTable {
         return false;
     }
 
-    /** Whether the last transaction that was in another database is explained by a move of the table from or to there. */
+    /** Whether the last transaction in another database is explained by a move of the table from or to there. */
     public boolean hasMoved() {
         Location known = location;
         String url = foreignUrl;
@@ -129,7 +129,7 @@ public final class OutboxTable {
         return id;
     }
 
-    /** Replaces the entry of a row that the transaction of the calling thread has inserted; false if the row is gone. */
+    /** Replaces the entry of a row that the calling thread's transaction has inserted; false if the row is gone. */
     public boolean update(String id, ReplicaEntry entry) {
         byte[] version = entry.version().toByteArray();
         if (database.dialect() != Dialect.POSTGRESQL) {
@@ -154,7 +154,7 @@ public final class OutboxTable {
         return existed;
     }
 
-    /** Whether the transaction of the calling thread still has a row. In PostgreSQL, any statement fails once it was aborted. */
+    /** Whether this thread's transaction still has a row. In PostgreSQL, any statement fails once it was aborted. */
     public boolean has(String id) {
         String sql = database.dialect() == Dialect.POSTGRESQL ? "select ?" : "select 1 from p2p_outbox where id = ?";
         return inTransaction(sql, text -> !transactional.queryForList(text, id).isEmpty());
@@ -182,7 +182,7 @@ public final class OutboxTable {
     }
 
     /**
-     * Reads a page of committed rows, the latest first. A node that its cluster refuses gets none: they are not its own.
+     * Reads a page of committed rows, latest first. A node that its cluster refuses gets none: they are not its own.
      *
      * @param before the last id of the previous page; null for the first page
      */
@@ -215,8 +215,8 @@ public final class OutboxTable {
     }
 
     /**
-     * Deletes those committed rows whose entries the same connection sees in the store: while the database moves, a pool
-     * has connections to two servers. Some rows may be gone already.
+     * Deletes those committed rows whose entries the same connection sees in the store: while the database moves, a
+     * pool has connections to two servers. Some rows may be gone already.
      *
      * @return how many are kept
      */

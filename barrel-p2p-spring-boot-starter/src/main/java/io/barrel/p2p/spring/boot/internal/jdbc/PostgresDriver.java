@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Asks PostgreSQL's driver for the transaction status that comes with each response of the server. JDBC has no method for it. */
+/** Asks PostgreSQL's driver for the transaction status of the last server response. JDBC has no method for it. */
 final class PostgresDriver {
 
     private static final String CONNECTION = "org.postgresql.core.BaseConnection";

@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Tells whether a data source leads to a tenant: a writable database or schema other than that of the tables. Any thread. */
+/** Checks if a data source leads to a tenant: a writable database or schema other than the tables' own. Any thread. */
 public final class Routing {
 
     private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);

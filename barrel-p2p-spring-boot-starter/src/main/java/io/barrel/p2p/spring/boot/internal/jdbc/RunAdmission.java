@@ -112,7 +112,7 @@ public final class RunAdmission implements AutoCloseable {
         waiting.forEach(Thread::interrupt);
     }
 
-    /** Whether a wait may mend a failure. One that is not the driver's, or is one of syntax or access, must fail the probe too. */
+    /** Whether a failure may pass. One that is not the driver's, or is of syntax or access, must fail the probe too. */
     public boolean isOutage(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException e

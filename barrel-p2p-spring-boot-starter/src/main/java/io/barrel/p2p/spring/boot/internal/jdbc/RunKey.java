@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import java.util.UUID;
 
 /**
- * The key of a row of {@code p2p_run}: a SHA-256 digest, which fits every index and depends on no collation. Nodes of all
- * releases must compute the same, or an occurrence runs again after an update. Immutable.
+ * The key of a row of {@code p2p_run}: a SHA-256 digest, which fits every index and depends on no collation. Nodes of
+ * all releases must compute the same, or an occurrence runs again after an update. Immutable.
  */
 final class RunKey {
 

@@ -11,8 +11,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Deletes the expired rows of {@code p2p_run} on a thread of its own: at the start, so that short-lived pods do it too, and
- * then once an hour. The thread is never interrupted, because that would close the file of an embedded H2.
+ * Deletes the expired rows of {@code p2p_run} on a thread of its own: at the start, so that short-lived pods do it too,
+ * and then once an hour. The thread is never interrupted, because that would close the file of an embedded H2.
  */
 public final class RunPruner implements SmartLifecycle {
 

@@ -64,7 +64,7 @@ public final class RunRecords implements MeterBinder {
         this.table = table;
     }
 
-    /** The data source on which the transaction of a run must be: as for a transaction manager, that behind a transaction-aware proxy. */
+    /** The data source of a run's transaction: as for a transaction manager, that behind a transaction-aware proxy. */
     public DataSource dataSource() {
         return dataSource;
     }
@@ -110,9 +110,9 @@ public final class RunRecords implements MeterBinder {
     }
 
     /**
-     * The scope in which a job's occurrence is recorded. While a rolling update turns the scope on or off, the nodes of an
-     * application share the job with and without it, so the first attempt decides for all. That row is committed at once:
-     * two scopes of one application must not wait for each other's runs.
+     * The scope in which a job's occurrence is recorded. While a rolling update turns the scope on or off, the nodes of
+     * an application share the job with and without it, so the first attempt decides for all. That row is committed at
+     * once: two scopes of one application must not wait for each other's runs.
      */
     private String scopeOf(Occurrence occurrence) {
         String own = scope.name().orElse("");

@@ -74,9 +74,9 @@ final class RunTable {
     }
 
     /**
-     * Finishes the row that the transaction of the calling thread has inserted; false if it no longer has it. After a failed
-     * statement, PostgreSQL turns the commit into a rollback without an error; after a deadlock, the others go on in a new
-     * transaction.
+     * Finishes the row that the transaction of the calling thread has inserted; false if it no longer has it. After a
+     * failed statement, PostgreSQL turns the commit into a rollback without an error; after a deadlock, the others go
+     * on in a new transaction.
      */
     boolean finish(RunKey key, long writer) {
         JdbcTemplate jdbc = database.transactional();
@@ -93,8 +93,8 @@ final class RunTable {
     }
 
     /**
-     * Whether a finished row is durable. A commit whose wait for a synchronous standby was cancelled is visible, and may
-     * still be lost. It is replicated once a later write is.
+     * Whether a finished row is durable. A commit whose wait for a synchronous standby was cancelled is visible, and
+     * may still be lost. It is replicated once a later write is.
      */
     boolean confirm(RunKey key) {
         String sql = database.sql(

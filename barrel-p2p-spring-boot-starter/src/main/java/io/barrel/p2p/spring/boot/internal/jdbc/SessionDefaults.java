@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Knows which defaults of the pool's sessions must be overridden. Usually none, and asking once a minute takes fewer
- * statements than setting and restoring them at each use. Sessions may differ, so a finding is never withdrawn. Any thread.
+ * Knows which defaults of the pool's sessions to override. Usually none, and asking once a minute takes fewer
+ * statements than setting and restoring them per use. Sessions may differ, so a finding is never withdrawn. Any thread.
  */
 final class SessionDefaults {
 

@@ -15,11 +15,11 @@ import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Runs statements on one connection in auto-commit mode. It overrides unfit {@link SessionDefaults}, and fails an update
- * whose commit is not confirmed. Both hold for queries and updates with arguments. One thread at a time.
+ * Runs statements on one connection in auto-commit mode. It overrides unfit {@link SessionDefaults}, and fails an
+ * update whose commit is not confirmed. Both hold for queries and updates with arguments. One thread at a time.
  *
- * <p>On PostgreSQL, settings are sent with each statement and end with its implicit transaction: behind PgBouncer, those of
- * the session would reach other clients.
+ * <p>On PostgreSQL, settings are sent with each statement and end with its implicit transaction: behind PgBouncer,
+ * those of the session would reach other clients.
  */
 final class SessionTemplate extends JdbcTemplate {
 

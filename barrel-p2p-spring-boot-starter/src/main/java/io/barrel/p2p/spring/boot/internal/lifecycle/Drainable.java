@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import java.util.concurrent.CompletionStage;
 
-/** Work exclusive to this node, drained before it leaves, as another node then takes over. Beans of this type are detected. */
+/** Work exclusive to this node, drained before it leaves, as another node then takes over. Such beans are detected. */
 public interface Drainable {
 
     /** The node has started, for the first time or again after {@link #finish}. Does nothing by default. */

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The readiness of a node, as the list of reasons against it. Health, the endpoint and the log show that list, also while
- * the {@link ReadinessGate} delays the start. Problems have no part in it. Any thread.
+ * The readiness of a node, as the list of reasons against it. Health, the endpoint and the log show that list, also
+ * while the {@link ReadinessGate} delays the start. Problems have no part in it. Any thread.
  */
 public final class NodeReadiness {
 

@@ -8,8 +8,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Whether the application accepts traffic, according to {@link ReadinessState}. Only {@code SpringApplication} publishes that state: a
- * context that was started in another way accepts traffic from the start. Any thread.
+ * Whether the application accepts traffic, according to {@link ReadinessState}. Only {@code SpringApplication}
+ * publishes that state: a context that was started in another way accepts traffic from the start. Any thread.
  */
 public final class Readiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
@@ -45,12 +45,12 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
         return held;
     }
 
-    /** Keeps an application that has not accepted traffic yet from doing so, whatever is published, until {@link #release}. */
+    /** Keeps an application from starting to accept traffic, whatever is published, until {@link #release}. */
     public void hold() {
         held = true;
     }
 
-    /** Notifies the application's listeners that it does not accept traffic, after Spring Boot has reported that it does. */
+    /** Notifies listeners that the application does not accept traffic, after Spring Boot reported that it does. */
     public void publishHold() {
         AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
     }
@@ -63,7 +63,7 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
         }
     }
 
-    /** Ignores events of child contexts, such as that of the actuator's own server, and those of {@link #publishHold}. */
+    /** Ignores events of child contexts, such as the management server's, and those of {@link #publishHold}. */
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getSource() instanceof Readiness

@@ -6,6 +6,6 @@ public interface ReplicatedStateUser {
     /** Whether the application does so. Any thread, once all singletons exist. */
     boolean usesState();
 
-    /** Applies the state that the node has now. Called on the starting thread, before the runners and before the application is ready. */
+    /** Applies the node's current state. Called on the starting thread, before the runners and before readiness. */
     default void catchUp() {}
 }

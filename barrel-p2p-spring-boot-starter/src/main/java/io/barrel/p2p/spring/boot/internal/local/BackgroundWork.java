@@ -38,8 +38,8 @@ final class BackgroundWork {
     }
 
     /**
-     * Begins with the tasks that Spring has scheduled, named {@code type.method}, and so omits disabled methods. Spring's own ones, such as
-     * cleanups, are not the application's to change. Empty unless beans were created since the last call.
+     * Begins with Spring's scheduled tasks, named {@code type.method}, so it omits disabled methods. Spring's own, such
+     * as cleanups, are not the application's to change. Empty unless beans were created since the last call.
      */
     Stream<Problem> scheduledMethods() {
         int version = beans.version();

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Finds Hibernate's caches on a local provider. Asks the session factory, because code may configure what no property shows. */
+/** Finds Hibernate's caches on a local provider. Asks the session factory: code may set what no property shows. */
 final class HibernateCaches {
 
-    /** The packages of the JCache providers that are local. Hazelcast, Infinispan, Redisson and unknown ones are not reported. */
+    /** The packages of the local JCache providers. Hazelcast, Infinispan, Redisson and unknown ones are ignored. */
     private static final List<String> LOCAL =
             List.of("org.ehcache.", "com.github.benmanes.caffeine.", "org.cache2k.", "org.jsr107.ri.");
 

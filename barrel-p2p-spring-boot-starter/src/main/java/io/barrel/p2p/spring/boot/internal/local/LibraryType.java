@@ -11,8 +11,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The types of other libraries that the checks read. They are known by name, so that the starter does not depend on them. If a member is
- * missing, as in a later version, an {@link IllegalStateException} fails the check.
+ * The types of other libraries that the checks read. They are known by name, so that the starter does not depend on
+ * them. If a member is missing, as in a later version, an {@link IllegalStateException} fails the check.
  */
 public enum LibraryType {
     JPA_FACTORY("jakarta.persistence.EntityManagerFactory"),

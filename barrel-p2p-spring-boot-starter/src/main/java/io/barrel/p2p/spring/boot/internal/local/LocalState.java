@@ -15,8 +15,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Reports what the beans of one context do not share with other instances of the application. While there is no other instance, all
- * findings are advice that is not logged. A finding stays, because every fix needs a restart.
+ * Reports what the beans of one context do not share with other instances of the application. While there is no other
+ * instance, all findings are advice that is not logged. A finding stays, because every fix needs a restart.
  */
 public final class LocalState implements SmartInitializingSingleton {
 

@@ -57,7 +57,7 @@ final class Singletons {
         return target == null ? bean : withoutProxies(target);
     }
 
-    /** The beans of a type by their names, behind their proxies. A factory bean stands for itself, not for its product. */
+    /** The beans of a type by name, behind their proxies. A factory bean stands for itself, not for its product. */
     Map<String, Object> named(String type) {
         version();
         return byType.computeIfAbsent(type, absent -> {

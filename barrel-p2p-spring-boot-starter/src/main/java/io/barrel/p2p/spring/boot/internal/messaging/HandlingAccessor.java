@@ -6,8 +6,8 @@ import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Micrometer's context propagation pass the message that is being handled to other threads on which the handler works. Found by {@link
- * java.util.ServiceLoader}.
+ * Lets Micrometer's context propagation pass the message that is being handled to other threads on which the handler
+ * works. Found by {@link java.util.ServiceLoader}.
  */
 public final class HandlingAccessor implements ThreadLocalAccessor<Delivery> {
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls a listener method for broadcasts, and those of its bean that take {@link Lagged} when broadcasts were lost. A failure of a call is
- * only logged.
+ * Calls a listener method for broadcasts, and those of its bean that take {@link Lagged} when broadcasts were lost. A
+ * failure of a call is only logged.
  */
 final class ListenerMethod implements GossipListener {
 

@@ -26,9 +26,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes requests as {@code barrel.p2p.request}, messages without a reply as {@code barrel.p2p.send}, broadcasts as {@code
- * barrel.p2p.publish}, and their handlers and listeners as {@code barrel.p2p.handle} and {@code barrel.p2p.listen}. The trace is sent in
- * the context of each message and broadcast. Callbacks on the stages that are returned here run in that trace.
+ * Observes requests as {@code barrel.p2p.request}, messages without a reply as {@code barrel.p2p.send}, broadcasts as
+ * {@code barrel.p2p.publish}, and their handlers and listeners as {@code barrel.p2p.handle} and
+ * {@code barrel.p2p.listen}. The trace is sent in the context of each message and broadcast. Callbacks on the stages
+ * that are returned here run in that trace.
  */
 final class MessageObservations {
 
@@ -138,8 +139,8 @@ final class MessageObservations {
     }
 
     /**
-     * Runs a task in the scope of an observation that has ended. The caller's scope cannot be used: it may end meanwhile on another thread,
-     * and Micrometer Tracing would then leave its trace on this one.
+     * Runs a task in the scope of an observation that has ended. The caller's scope cannot be used: it may end
+     * meanwhile on another thread, and Micrometer Tracing would then leave its trace on this one.
      */
     private void inScope(Observation ended, Runnable task) {
         Observation.Scope before = registry.getCurrentObservationScope();

@@ -28,7 +28,7 @@ final class ReplyWriters {
 
     private final Supplier<@Nullable PayloadWriter> writer;
 
-    /** Creates replies. The writer is resolved only for methods that return other types; it is null if there is none. */
+    /** Creates replies. The writer is resolved only for methods that return other types; null if there is none. */
     ReplyWriters(Supplier<@Nullable PayloadWriter> writer) {
         this.writer = writer;
     }

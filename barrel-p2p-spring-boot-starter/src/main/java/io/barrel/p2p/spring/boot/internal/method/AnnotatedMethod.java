@@ -151,7 +151,7 @@ public final class AnnotatedMethod {
         return "The @" + annotation.getSimpleName() + " method " + name();
     }
 
-    /** Returns a bean that the method needs; null if there is none. Throws {@link InvalidMethodException} if there are several. */
+    /** Returns a bean that the method needs, or null. Throws {@link InvalidMethodException} if there are several. */
     public <T> @Nullable T resolveDependency(Supplier<@Nullable T> other) {
         return UniqueBean.neededBy(sentence(), other);
     }

@@ -30,8 +30,8 @@ import org.springframework.validation.method.ParameterErrors;
 import org.springframework.validation.method.ParameterValidationResult;
 
 /**
- * Checks the arguments of a method against the constraints that its parameters declare, with the application's Jakarta validator. Messages
- * do not contain the values, because they may be secret.
+ * Checks the arguments of a method against the constraints that its parameters declare, with the application's Jakarta
+ * validator. Messages do not contain the values, because they may be secret.
  */
 final class ArgumentValidation {
 
@@ -92,7 +92,7 @@ final class ArgumentValidation {
         return named == null ? new Class<?>[0] : named.value();
     }
 
-    /** Creates Spring's adapter by reflection. It refers to types of Jakarta Validation, which is not a dependency of the starter. */
+    /** Creates Spring's adapter by reflection. It uses Jakarta Validation, which the starter does not depend on. */
     private static MethodValidator adapter(Object validator) {
         try {
             Supplier<Object> given = () -> validator;
@@ -149,7 +149,7 @@ final class ArgumentValidation {
         return target == null ? bean : unwrapProxy(target);
     }
 
-    /** Whether the declared constraints contradict each other or do not fit their types, which does not depend on the payload. */
+    /** Whether the declared constraints contradict each other or do not fit their types, whatever the payload. */
     private static boolean isDeclarationError(RuntimeException failure) {
         String type = failure.getClass().getName();
         return type.startsWith("jakarta.validation.") && !type.equals("jakarta.validation.ValidationException");

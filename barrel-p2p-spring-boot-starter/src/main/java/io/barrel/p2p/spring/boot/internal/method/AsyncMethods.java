@@ -15,7 +15,7 @@ final class AsyncMethods {
 
     private AsyncMethods() {}
 
-    /** Whether a method is asynchronous and Spring throws at each call, because its return type is neither {@code void} nor a future. */
+    /** Whether a method is async and Spring throws on calls, as it returns neither {@code void} nor a future. */
     static boolean hasInvalidReturnType(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
         Class<?> returned = method.getReturnType();
         boolean fits = returned == void.class || Future.class.isAssignableFrom(returned);

@@ -15,8 +15,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Registers the annotated beans of a context with the node. They are found and checked once all singletons exist, and registered from the
- * start to the stop of the given phase.
+ * Registers the annotated beans of a context with the node. They are found and checked once all singletons exist, and
+ * registered from the start to the stop of the given phase.
  *
  * <p>A child context without auto-configuration has no such registrar and gets one when it has started.
  */
@@ -61,7 +61,7 @@ public abstract class BeanRegistrar
     /** Creates the same registrar for the beans of a child context. */
     protected abstract BeanRegistrar of(ConfigurableApplicationContext child);
 
-    /** Makes this the registrar of a child context without auto-configuration. The child must start even if some annotations have no effect in it. */
+    /** Makes this the registrar of a child context without auto-configuration. Inert annotations must not fail it. */
     void skip(Set<String> names) {
         added = true;
         skipped = names;

@@ -15,7 +15,7 @@ final class BeanScope {
 
     private BeanScope() {}
 
-    /** The name of a bean's scope if it is only available on other threads, such as those that serve a request; otherwise null. */
+    /** The name of a bean's scope if it is only available on other threads, such as request threads; otherwise null. */
     static @Nullable String ofOtherThreads(ConfigurableBeanFactory beans, String bean) {
         String name = BeanFactoryUtils.transformedBeanName(bean);
         String target = ScopedProxyUtils.getTargetBeanName(name);
@@ -32,7 +32,7 @@ final class BeanScope {
         return reached ? null : scope;
     }
 
-    /** Whether a scope is available on this thread. Scopes of Spring throw if it is not; for others this cannot be known in advance. */
+    /** Whether a scope is available on this thread. Spring's scopes throw if it is not; for others it is unknown. */
     private static boolean isAvailable(Scope scope) {
         if (!scope.getClass().getName().startsWith("org.springframework.")) {
             return true;

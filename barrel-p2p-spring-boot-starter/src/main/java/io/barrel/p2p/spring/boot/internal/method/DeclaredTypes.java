@@ -14,8 +14,8 @@ public final class DeclaredTypes {
     private DeclaredTypes() {}
 
     /**
-     * Resolves the type variables of a class in a type, also in arrays and wildcards. So {@code List<? extends T>}, which is how Kotlin
-     * compiles {@code List<T>}, becomes {@code List<Price>}.
+     * Resolves the type variables of a class in a type, also in arrays and wildcards. So {@code List<? extends T>},
+     * which is how Kotlin compiles {@code List<T>}, becomes {@code List<Price>}.
      */
     public static Type resolve(Type declared, Class<?> type) {
         if (declared instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {

@@ -13,8 +13,8 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
 
 /**
- * A parameter with {@code @Header} or {@code @Headers} of Spring Messaging, which receives pairs of the context that was sent with the
- * payload. The annotations are looked up by name, because the starter does not depend on that library.
+ * A parameter with {@code @Header} or {@code @Headers} of Spring Messaging, which receives pairs of the context that
+ * was sent with the payload. The annotations are looked up by name, because that library is optional.
  *
  * @param name name of the header; null for all headers
  * @param defaultValue default for a missing header; null if there is none

@@ -16,9 +16,9 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads and writes payloads as JSON, with the settings of a mapper. Payloads may come from another release of the application, so some
- * differences are never an error, even if the mapper is configured otherwise: unknown members are ignored, missing ones are null, zero or
- * false, and unknown enum values and subtypes are null, or left out of arrays, collections and maps.
+ * Reads and writes payloads as JSON, with a mapper's settings. Payloads may come from another release of the
+ * application, so some differences are never an error, whatever the settings: unknown members are ignored, missing ones
+ * are null, zero or false, and unknown enum values and subtypes are null, or left out of arrays, collections and maps.
  */
 public final class JacksonPayloadConverter implements PayloadConverter, PayloadWriter {
 
@@ -40,7 +40,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         return readers.computeIfAbsent(type, this::reader).read(payload);
     }
 
-    /** As {@link #convert}, for one of several values: returns null where {@code convert} would refuse the payload because its value is unknown. */
+    /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */
     public @Nullable Object convertPart(ByteBuffer part, Type type) {
         return readers.computeIfAbsent(type, this::reader).readPart(part);
     }
@@ -55,8 +55,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     /**
-     * Writes a collection by the declared type of its elements and any other value by its class, as Spring's own converters do. Settings
-     * with which the mapper could not read its own output are ignored.
+     * Writes a collection by the declared type of its elements and any other value by its class, as Spring's own
+     * converters do. Settings with which the mapper could not read its own output are ignored.
      */
     @Override
     public ByteBuffer write(@Nullable Object value, Type type) {

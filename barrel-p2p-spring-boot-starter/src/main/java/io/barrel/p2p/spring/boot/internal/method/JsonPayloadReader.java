@@ -27,7 +27,7 @@ final class JsonPayloadReader {
     private final ObjectReader reader;
     private final Supplier<ObjectReader> lenient;
 
-    /** Payloads are wrapped in the name of the value's class, which may be a subclass of the type or its wrapper class. */
+    /** Payloads are wrapped in the name of the value's class, which may be a subclass of the type or its wrapper. */
     private final boolean anyRootName;
 
     /**
@@ -43,8 +43,8 @@ final class JsonPayloadReader {
     }
 
     /**
-     * Whether payloads are wrapped in the name of their type. A mapper that writes this name but does not expect it when reading is
-     * configured for HTTP responses.
+     * Whether payloads are wrapped in the name of their type. A mapper that writes this name but does not expect it
+     * when reading is configured for HTTP responses.
      */
     static boolean expectsRootNames(JsonMapper mapper) {
         return mapper.isEnabled(SerializationFeature.WRAP_ROOT_VALUE)

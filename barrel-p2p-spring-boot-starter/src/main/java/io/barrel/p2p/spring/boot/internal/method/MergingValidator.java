@@ -8,9 +8,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Creates a validator that adds the constraints of a method's parameters to those of the methods that it overrides. Jakarta Validation
- * forbids such constraints, and a validator then refuses all methods of the class; Hibernate Validator has options to allow them. Uses
- * reflection, because neither is a dependency of the starter.
+ * Creates a validator that adds the constraints of a method's parameters to those of the methods that it overrides.
+ * Jakarta Validation forbids such constraints, and a validator then refuses all methods of the class; Hibernate
+ * Validator has options to allow them. Uses reflection, because neither is a dependency of the starter.
  */
 final class MergingValidator {
 
@@ -22,7 +22,7 @@ final class MergingValidator {
     private MergingValidator() {}
 
     /**
-     * Creates a Jakarta validator with the settings of the application's, or with Spring's defaults if that does not reveal its factory.
+     * Creates a Jakarta validator like the application's, or with Spring's defaults if that hides its factory.
      *
      * @return null if the provider is not Hibernate Validator
      */

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by the types of a method's parameters which values they receive from a message or broadcast: the whole object, the node that sent
- * it, or the payload.
+ * Decides by the types of a method's parameters which values they receive from a message or broadcast: the whole
+ * object, the node that sent it, or the payload.
  *
  * @param <M> the type that the methods are called for
  */
@@ -33,8 +33,8 @@ public final class MethodArguments<M> {
      * @param node returns the node that sent it
      * @param payload returns its payload, in a buffer that the method may use as it likes
      * @param context returns the pairs that were sent with the payload
-     * @param converter converts payloads to parameters of other types, resolved only if there are such parameters; null if there is no
-     *     converter
+     * @param converter converts payloads to parameters of other types, resolved only if there are such parameters; null
+     *     if there is no converter
      */
     public MethodArguments(
             Class<M> whole,

@@ -14,7 +14,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationConfigurationException;
 
 /**
- * Registers the annotated methods of all beans: from before the node starts, so that they miss nothing, until it has stopped.
+ * Registers the annotated methods of all beans: from before the node starts, so that they miss nothing, to its stop.
  *
  * @param <A> the annotation
  */
@@ -68,8 +68,8 @@ public abstract class MethodRegistrar<A extends Annotation> extends BeanRegistra
     }
 
     /**
-     * The annotation of a method. If its attributes contradict each other, this throws: otherwise the method would never be called, without
-     * a message.
+     * The annotation of a method. If its attributes contradict each other, this throws: otherwise the method would
+     * never be called, without a message.
      */
     private @Nullable A annotation(String bean, Class<?> type, Method method) {
         try {

@@ -16,8 +16,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Handles annotated beans in the parent and child contexts of a registrar's context, if those have no auto-configuration and so no
- * registrar of their own.
+ * Handles annotated beans in the parent and child contexts of a registrar's context, if those have no
+ * auto-configuration and so no registrar of their own.
  */
 final class RelatedContexts {
 
@@ -51,8 +51,8 @@ final class RelatedContexts {
     }
 
     /**
-     * Adds a registrar to a context that has none and needs one. It becomes a bean of that context, and is stopped and started with it.
-     * Beans that a parent has too, as when both scan the same package, are registered only there.
+     * Adds a registrar to a context that has none and needs one. It becomes a bean of that context, and is stopped and
+     * started with it. Beans that a parent has too, as when both scan the same package, are registered only there.
      */
     void addTo(ConfigurableApplicationContext child) {
         ConfigurableListableBeanFactory below = child.getBeanFactory();

@@ -24,7 +24,7 @@ public interface ReplyReader<T> {
     /**
      * Reads a reply when it arrives.
      *
-     * @return completes with the result, or fails if the request fails or reading throws. Cancelling it cancels the request
+     * @return completes with the result, or fails if the request or reading does. Cancelling it cancels the request
      */
     static <T> CompletableFuture<@Nullable T> from(CompletionStage<ByteBuffer> request, ReplyReader<T> reading) {
         return from(request, reading, UnaryOperator.identity());

@@ -14,8 +14,8 @@ import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 
 /**
- * Calls suspend functions of Kotlin. In Java they have an additional parameter, the continuation, whose type argument is the type of the
- * result.
+ * Calls suspend functions of Kotlin. In Java they have an additional parameter, the continuation, whose type argument
+ * is the type of the result.
  */
 public final class SuspendFunctions {
 

@@ -12,8 +12,8 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Calls methods of beans. A method that a proxy cannot override is called on the object behind the proxy, because the proxy's own fields
- * are not initialized. Suspend functions return a future.
+ * Calls methods of beans. A method that a proxy cannot override is called on the object behind the proxy, because the
+ * proxy's own fields are not initialized. Suspend functions return a future.
  */
 final class TargetInvoker {
 

@@ -21,7 +21,7 @@ public final class UniqueBean {
      * @param dependent the dependent, as the beginning of a sentence
      * @param bean gets it from Spring
      * @return null if there is none
-     * @throws InvalidMethodException if there are several beans of its type, or of one that it depends on, and none is primary
+     * @throws InvalidMethodException if its type, or one that it depends on, has several beans and none is primary
      */
     public static <T> @Nullable T neededBy(String dependent, Supplier<@Nullable T> bean) {
         try {

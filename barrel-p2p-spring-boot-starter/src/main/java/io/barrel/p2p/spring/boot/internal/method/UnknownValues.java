@@ -32,9 +32,9 @@ final class UnknownValues {
     private UnknownValues() {}
 
     /**
-     * The same mapper, but an unknown value becomes null or the default of its enum, and is left out of arrays, collections and maps. If these may
-     * have unknown values, nulls are left out, too, because Jackson cannot distinguish the two. Values that another node only writes in another way,
-     * because of other settings, are read as known ones.
+     * The same mapper, but an unknown value becomes null or the default of its enum, and is left out of arrays,
+     * collections and maps. If these may have unknown values, nulls are left out too: Jackson cannot distinguish the
+     * two. Values that another node only writes differently, due to other settings, are read as known ones.
      */
     static JsonMapper leftOutBy(JsonMapper mapper) {
         return mapper.rebuild()
@@ -66,7 +66,7 @@ final class UnknownValues {
             return context.constructType(Void.class);
         }
 
-        /** If subtypes are deduced from their members, no known subtype has these members. If a type name is missing, that remains an error. */
+        /** If subtypes are deduced from their members, no known one matches. A missing type name remains an error. */
         @Override
         public @Nullable JavaType handleMissingTypeId(
                 DeserializationContext context, JavaType base, TypeIdResolver resolver, String problem) {
@@ -121,7 +121,7 @@ final class UnknownValues {
         }
     }
 
-    /** Makes a container's deserializer leave out nulls if they may replace unknown values, and is then replaced by it. */
+    /** Makes a container's deserializer omit nulls if they may replace unknown values, and is then replaced by it. */
     private static final class Container extends DelegatingDeserializer {
 
         private final JavaType type;

@@ -20,8 +20,8 @@ import org.springframework.validation.SmartValidator;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Validates parameters with Spring's {@link Validated}, which Jakarta Validation does not know. As in Spring MVC and Spring Messaging, the
- * argument is validated in the groups of the annotation.
+ * Validates parameters with Spring's {@link Validated}, which Jakarta Validation does not know. As in Spring MVC and
+ * Spring Messaging, the argument is validated in the groups of the annotation.
  */
 final class ValidatedParameters {
 
@@ -46,7 +46,7 @@ final class ValidatedParameters {
                 .toList();
     }
 
-    /** Created by reflection, because the class refers to types of Jakarta Validation, which is not a dependency of the starter. */
+    /** Created by reflection, because the class uses Jakarta Validation, which is not a dependency of the starter. */
     private static SmartValidator adapter(Object validator) {
         Class<?> adapter = ClassUtils.resolveClassName(ADAPTER, ValidatedParameters.class.getClassLoader());
         return (SmartValidator) BeanUtils.instantiateClass(adapter.getConstructors()[0], validator);

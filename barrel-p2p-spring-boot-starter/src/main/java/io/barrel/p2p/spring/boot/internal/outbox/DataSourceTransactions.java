@@ -32,7 +32,7 @@ final class DataSourceTransactions {
                 && Boolean.FALSE.equals(jdbc.execute(autoCommit));
     }
 
-    /** Whether the thread has connections of several data sources. Then Spring does not tell whose transaction is the innermost. */
+    /** Whether the thread has connections of several data sources. Then Spring hides whose transaction is innermost. */
     static boolean areSeveral() {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                         .filter(ConnectionHolder.class::isInstance)

@@ -45,7 +45,7 @@ final class OutboxDrain {
         this.deletes = deletes;
     }
 
-    /** Goes through the pages while a condition holds. Throws if the table cannot be read, or the node takes no entries. */
+    /** Iterates over pages while a condition holds. Throws if the table cannot be read or the node takes no entries. */
     void run(BooleanSupplier proceed) {
         String before = null;
         while (proceed.getAsBoolean()) {

@@ -148,7 +148,7 @@ final class OutboxTransaction implements TransactionSynchronization {
         }
     }
 
-    /** If a later callback has caught the exception of a failed statement, the commit may roll back without an error. */
+    /** If a later callback has caught a failed statement's exception, the commit may roll back without an error. */
     private boolean hasLostRow(Call<?> call) {
         try {
             return !table.has(call.id);

@@ -38,7 +38,7 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
     private final MessageForwarder forwarder;
     private volatile List<Subscription> running = List.of();
 
-    /** Creates the bridge for the beans of {@code @EnableWebSocketMessageBroker}. Its phase follows that of the node. */
+    /** Creates the bridge for the beans of {@code @EnableWebSocketMessageBroker}. Its phase follows the node's. */
     public StompBridge(
             BeanFactory beans,
             SimpleBrokerMessageHandler broker,
@@ -87,7 +87,7 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
                 poller::shutdown, instances::stop, handler, () -> replication.onInstances(List.of(), transport));
     }
 
-    /** Only a disconnect tells a client that it must reload its state. A relay does the same when it loses its broker. */
+    /** Only a disconnect tells a client to reload its state. A relay does the same when it loses its broker. */
     private void onGap(NodeId sender) {
         log.warn(
                 "Disconnecting the STOMP clients, which have missed messages of {}. Look for a long pause, overload"

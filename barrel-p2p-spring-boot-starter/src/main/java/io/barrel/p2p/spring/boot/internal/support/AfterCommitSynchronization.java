@@ -54,7 +54,7 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
         rolledBack |= !laterSavepoints.contains(savepoint);
     }
 
-    /** Not in {@code afterCommit()}, which is not called if this was registered in the {@code afterCommit()} of another synchronization. */
+    /** Not in {@code afterCommit()}, which is skipped if this was registered in another {@code afterCommit()}. */
     @Override
     public void afterCompletion(int status) {
         if (rolledBack || status == STATUS_ROLLED_BACK) {

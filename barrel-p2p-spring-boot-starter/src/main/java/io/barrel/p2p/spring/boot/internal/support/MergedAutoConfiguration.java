@@ -14,8 +14,8 @@ import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.type.AnnotationMetadata;
 
 /**
- * Marks a class that stands in for {@code P2pCapabilitiesAutoConfiguration}: it has the same order and imports the same configuration.
- * Of that, a former auto-configuration gets the beans that were {@linkplain MovedFrom moved from} it.
+ * Marks a class that stands in for {@code P2pCapabilitiesAutoConfiguration}: it has the same order and imports the same
+ * configuration. Of that, a former auto-configuration gets the beans that were {@linkplain MovedFrom moved from} it.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Names the former auto-configuration that defined a bean, or all beans of a class. Excluding that name omits these beans and no others;
- * importing it defines these and no others.
+ * Names the former auto-configuration that defined a bean, or all beans of a class. Excluding that name omits these
+ * beans and no others; importing it defines these and no others.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -46,8 +46,8 @@ final class MovedFromCondition extends SpringBootCondition implements Configurat
     }
 
     /**
-     * The exclusions as the application wrote them. Spring Boot's report has those of {@code @ImportAutoConfiguration} so, but the others
-     * only after their replacement, which is the same for all former names.
+     * The exclusions as the application wrote them. Spring Boot's report has those of {@code @ImportAutoConfiguration}
+     * so, but the others only after their replacement, which is the same for all former names.
      */
     private static Set<String> exclusions(ConfigurableListableBeanFactory beans, Environment environment) {
         Set<String> names = new HashSet<>(ConditionEvaluationReport.get(beans).getExclusions());

@@ -35,9 +35,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Options for things that the application names, such as maps: the properties {@code prefix.name.option}. Binding them to a
- * {@code Map} would lose names with dots and colons, and the case of names in environment variables. Each option comes from
- * the first property source that sets it. As a bean, it also warns of options that match nothing. Any thread.
+ * Options for things the application names, such as maps: the properties {@code prefix.name.option}. Binding them to a
+ * {@code Map} would lose names with dots and colons, and the case of environment variables. Each option comes from the
+ * first property source that sets it. As a bean, it also warns of options that match nothing. Any thread.
  *
  * @param <T> a record with one component of a simple type for each option
  */
@@ -110,8 +110,8 @@ public final class NamedOptions<T extends Record>
     /**
      * The options for a name, which counts as used from now on; the defaults of the record for those that are not set.
      *
-     * @throws IllegalStateException before the application is ready, if an environment variable turns out to be ambiguous
-     *     after it was applied to another name
+     * @throws IllegalStateException before the application is ready, if an environment variable turns out to be
+     *     ambiguous after it was applied to another name
      */
     public T get(String name) {
         T options = used.get(name);
@@ -234,7 +234,7 @@ public final class NamedOptions<T extends Record>
         scheduler.stop();
     }
 
-    /** One warning for each name in the properties that nothing has, and one more if the spelling becomes known later. */
+    /** One warning per name in the properties that nothing has, and one more if the spelling becomes known later. */
     synchronized void warnOfUnused(Collection<String> others) {
         checked = true;
         Set<String> names = names(others);

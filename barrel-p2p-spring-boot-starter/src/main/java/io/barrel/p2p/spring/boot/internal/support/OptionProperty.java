@@ -39,7 +39,7 @@ record OptionProperty(
         NONE
     }
 
-    /** All properties below a prefix. Spring Boot's own view of them has lost the colons and cannot distinguish some names. */
+    /** All properties below a prefix. Spring Boot's view has lost the colons and cannot distinguish some names. */
     static List<OptionProperty> below(ConfigurableEnvironment environment, String prefix, Collection<String> options) {
         List<OptionProperty> found = new ArrayList<>();
         int precedence = 0;

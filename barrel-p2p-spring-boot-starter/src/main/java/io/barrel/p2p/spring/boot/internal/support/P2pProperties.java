@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties of the node itself; those of a capability are in a class of its package. The core checks the bounds: a value out of bounds
- * stops the start with a message that names the property.
+ * Properties of the node itself; those of a capability are in a class of its package. The core checks the bounds: a
+ * value out of bounds stops the start with a message that names the property.
  *
  * @param enabled Whether to run a node.
  * @param nodeName Unique name, as name@host. By default derived at first startup from the application name, key and

@@ -17,7 +17,7 @@ public final class Transactions {
     private final Logger logger;
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
-    /** Creates an instance that logs what actions throw after a commit to the given logger, with one warning a minute. */
+    /** Creates an instance logging what actions throw after a commit to the given logger, one warning a minute. */
     public Transactions(Logger logger) {
         this.logger = logger;
     }
@@ -31,7 +31,7 @@ public final class Transactions {
      * Runs an action after the commit of the current thread's transaction, or at once if there is none.
      *
      * @param what the action, as messages name it, such as {@code publish to news}
-     * @return the result of the action; fails with {@link java.util.concurrent.CancellationException} if there is no commit
+     * @return the action's result; fails with {@link java.util.concurrent.CancellationException} if there is no commit
      */
     public <T> CompletionStage<T> afterCommit(String what, Supplier<CompletionStage<T>> action) {
         return isActive()

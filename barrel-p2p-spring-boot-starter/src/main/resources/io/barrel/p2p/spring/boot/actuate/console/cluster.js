@@ -27,7 +27,7 @@ export function together(overlay) {
     return {nodes, unanswered, edges: [...edges.values()]};
 }
 
-/** The addresses of the consoles of other members, by member. A console on this node's host gets the host name of this page's own address. */
+/** The console addresses of other members, by member. One on this node's host gets the host name of this page. */
 export function consoles(self, members) {
     const own = self.address ? new URL(`http://${self.address}`).hostname : null;
     const links = new Map();

@@ -1,4 +1,5 @@
-// Draws the overlay. Positions depend only on names and sizes: the same cluster looks the same on every screen of the same size.
+// Draws the overlay. Positions depend only on names and sizes: the same cluster looks the same on every screen of the
+// same size.
 
 import {svg} from "./dom.js";
 import {millis} from "./format.js";
@@ -63,7 +64,7 @@ function inside(outer, narrow, surrounded) {
     return surrounded ? {x: outer.x * 0.58, y: outer.y * 0.62} : {x: outer.x * 0.74, y: outer.y * 0.82};
 }
 
-/** The shift at which no peer is straight below the middle, where this node's name is, and two peers are not on a horizontal line. */
+/** The shift at which no peer is straight below the middle, where this node's name is, and two peers are not level. */
 function clearOfTheName(count) {
     if (count === 2) {
         return 0.36;
@@ -248,8 +249,8 @@ function titled(shape, title) {
 }
 
 /**
- * Puts the picture on the page, where texts can be measured. Then fits the backgrounds of tags, and moves or shortens names that are cut
- * off or overlap.
+ * Puts the picture on the page, where texts can be measured. Then fits the backgrounds of tags, and moves or shortens
+ * names that are cut off or overlap.
  */
 function show(canvas, width, height, picture) {
     canvas.setAttribute("viewBox", `0 0 ${width} ${height}`);

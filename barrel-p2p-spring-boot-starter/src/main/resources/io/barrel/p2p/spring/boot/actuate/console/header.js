@@ -1,4 +1,5 @@
-// The header: the node, whether it answers, and how many problems each view has. Its colour is that of the worst problem.
+// The header: the node, whether it answers, and how many problems each view has. Its colour is that of the worst
+// problem.
 
 import {addressOf} from "./address.js";
 import {element, render, setText} from "./dom.js";

@@ -45,8 +45,8 @@ function shorten(lines, isEnough) {
 }
 
 /**
- * Moves and shortens texts of several lines that overlap an earlier text or one of the given shapes. A text that still overlaps is hidden,
- * and only shown while the pointer is on its node.
+ * Moves and shortens texts of several lines that overlap an earlier text or one of the given shapes. A text that still
+ * overlaps is hidden, and only shown while the pointer is on its node.
  */
 export function unclutter(texts, things) {
     // A dot does not fill the corners of its box.

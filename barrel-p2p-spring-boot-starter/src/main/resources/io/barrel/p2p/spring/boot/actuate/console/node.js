@@ -52,7 +52,7 @@ export function otherNodes() {
     return [...others].sort();
 }
 
-/** The path of a section with parameters; those that are null are left out. Any name can be a parameter, also one with slashes. */
+/** The path of a section with parameters, except null ones. Any name can be a parameter, also one with slashes. */
 export function pathOf(section, parameters) {
     const query = Object.entries(parameters).filter(([, value]) => value !== null)
         .map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&");

@@ -14,11 +14,12 @@ export function afterOperation(callback) {
 }
 
 /**
- * Buttons for operations, if this user may operate the node. Not inside a frame: another page could trick the user into pressing one.
+ * Buttons for operations, if this user may operate the node. Not inside a frame: another page could trick the user into
+ * pressing one.
  *
- * An operation is {title, text: its consequence, path, result: (answer of the node) => text}. It may have a `label` for its button and
- * `confirm` for that of the dialog, a `body`, `fields` [{name, label, value, multiline, optional}] that add to the body, and be
- * `destructive`. Its `send`, if any, is called in place of {@link operate}.
+ * An operation is {title, text: its consequence, path, result: (answer of the node) => text}. It may have a `label` for
+ * its button and `confirm` for that of the dialog, a `body`, `fields` [{name, label, value, multiline, optional}] that
+ * add to the body, and be `destructive`. Its `send`, if any, is called in place of {@link operate}.
  */
 export function actions(answers, ...operations) {
     if (answers.summary.access !== "unrestricted" || window.top !== window || operations.length === 0) {

@@ -1,4 +1,5 @@
-// The search field and the pages of a list. Their state is in the address: `<list>.search`, `<list>.state` and `<list>.page`.
+// The search field and the pages of a list. Their state is in the address: `<list>.search`, `<list>.state` and
+// `<list>.page`.
 
 import {addressWith, parameter, replaceParameters} from "./address.js";
 import {element, render} from "./dom.js";

@@ -1,4 +1,5 @@
-// The caches of this node, with a button that empties one on all nodes, and the cache managers whose evictions stay on this node.
+// The caches of this node, with a button that empties one on all nodes, and the cache managers whose evictions stay on
+// this node.
 
 import {advice} from "./advice.js";
 import {element} from "./dom.js";

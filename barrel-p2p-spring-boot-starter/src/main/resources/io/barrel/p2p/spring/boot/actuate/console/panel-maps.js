@@ -83,7 +83,7 @@ function put(map) {
     };
 }
 
-/** The field for a value. A text area turns every line end into LF, so CRLF is restored, and a mixture is edited as bytes. */
+/** The field for a value. A text area turns line ends into LF, so CRLF is restored, and a mix is edited as bytes. */
 function editor({value, valueBase64, shown}) {
     const field = {name: "value", label: "Value", value: shown ? value : "", multiline: true, optional: shown};
     const withCrlf = (text) => text.replace(/\r\n?|\n/g, "\r\n");

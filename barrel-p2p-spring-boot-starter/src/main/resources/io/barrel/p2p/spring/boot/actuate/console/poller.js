@@ -16,7 +16,7 @@ export class Poller {
     #pending = new Set();
     #timer = null;
 
-    /** `wanted` returns the paths to read. `listener` gets a path, and whether its answer has changed, after each request. */
+    /** `wanted` returns the paths to read. After each request, `listener` gets its path and if its answer changed. */
     constructor(wanted, listener) {
         this.#wanted = wanted;
         this.#listener = listener;

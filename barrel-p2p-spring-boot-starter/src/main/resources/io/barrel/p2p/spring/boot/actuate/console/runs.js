@@ -26,7 +26,7 @@ export function lastRuns(subject) {
     });
 }
 
-/** `every:PT1H30M` as `every 1h30m`, `fixed-delay:PT5M` as `5m after each run`, and a cron expression without the word. */
+/** `every:PT1H30M` as `every 1h30m`, `fixed-delay:PT5M` as `5m after each run`, and cron without its prefix. */
 export function schedule(recurrence) {
     const [, delay] = /^fixed-delay:PT(.+)/.exec(recurrence) ?? [];
     if (delay) {

@@ -6,10 +6,11 @@ import {PAGE_SIZE, Pager} from "./pager.js";
 import {BLANK} from "./text.js";
 
 /**
- * - `columns`: [{title, value: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is "number", "code",
- *   "cut" for a text of which one line is shown, "actions", or missing.
+ * - `columns`: [{title, value: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is
+ *   "number", "code", "cut" for a text of which one line is shown, "actions", or missing.
  * - `key`: item => what identifies its row.
- * - `pager`: the options of a {@link Pager}, if the list can be long; `text`: item => what is searched, by default the key.
+ * - `pager`: the options of a {@link Pager}, if the list can be long; `text`: item => what is searched, by default the
+ *   key.
  * - `opens`: the parameter of the address that names the open row, if rows have details.
  * - `details`: key => {element, update: (item, answers) => …, reads: () => [paths]}; see {@link detailsOf}.
  */

@@ -1,4 +1,4 @@
-/** An application that joins a cluster of the test kit from outside: apart from the others, whose policy its component scan would find. */
+/** An application that joins a test cluster from outside: apart from the others, whose policy its scan would find. */
 @NullMarked
 package io.barrel.p2p.spring.boot.example.shop;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.ParameterizedTypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Payloads that are written by their class alone, as those of a {@code P2pTemplate}, and read as the type they are of. */
+/** Payloads that are written by their class alone, as those of a {@code P2pTemplate}, and read as their own type. */
 class ErasedTypesTests {
 
     private final JacksonPayloadConverter converter = new JacksonPayloadConverter(new JsonMapper());

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What both applications of {@link DbSchedulerComparison} do alike: the transactions that schedule, and the work of a reminder. */
+/** What both applications of {@link DbSchedulerComparison} share: scheduling transactions, and a reminder's work. */
 abstract class Contender implements Commands {
 
     static final String TABLE =
@@ -37,12 +37,12 @@ abstract class Contender implements Commands {
         this.transactions = transactions;
     }
 
-    /** Schedules a reminder in the transaction of the thread. The result completes when nothing remains to be done for that. */
+    /** Schedules a reminder in the transaction of the thread. The result completes when nothing remains to be done. */
     abstract CompletionStage<?> schedule(String topic, String name, Instant due, String payload);
 
     /**
-     * Executes {@code schedule <topic> <prefix of names> <count> <due>}, and answers when all is done, with the time of the
-     * last commit. Times are in milliseconds since 1970.
+     * Executes {@code schedule <topic> <prefix of names> <count> <due>}, and answers when all is done, with the time of
+     * the last commit. Times are in milliseconds since 1970.
      */
     @Override
     public String execute(List<String> words) throws InterruptedException, ExecutionException {

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Puts three processes of {@link Shop} and their PostgreSQL through {@link Faults} and {@link Operations}, and prints the
- * first table of docs/evidence/database.md. {@code -Dfaults.minutes} sets the duration. A measurement of half an hour, of which
- * the build runs only {@link DatabaseOperationsIT}.
+ * Puts three processes of {@link Shop} and their PostgreSQL through {@link Faults} and {@link Operations}, and prints
+ * the first table of docs/evidence/database.md. {@code -Dfaults.minutes} sets the duration. A measurement of half an
+ * hour, of which the build runs only {@link DatabaseOperationsIT}.
  */
 @EnabledOnOs(OS.LINUX)
 class DatabaseFaults {

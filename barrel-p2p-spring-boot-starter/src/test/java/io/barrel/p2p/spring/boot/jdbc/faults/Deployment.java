@@ -178,7 +178,7 @@ final class Deployment implements AutoCloseable {
             return processes.get(index);
         }
 
-        /** Starts a process when the former one has ended: with an empty disk and a new name, or with those of the former. */
+        /** Starts a process when the former one has ended: with an empty disk and a new name, or the former's. */
         void start(boolean empty) throws IOException {
             if (index >= 0) {
                 noteExit();

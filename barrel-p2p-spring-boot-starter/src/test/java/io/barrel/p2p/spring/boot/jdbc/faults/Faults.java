@@ -16,9 +16,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Plays rounds of faults. A round has one fault of a process or of the database server, and two times in three a partition
- * beside it. One of the {@link Operations} follows each third round. The seed decides the sequence, the victims and the
- * lengths, but not what the processes do at that instant.
+ * Plays rounds of faults. A round has one fault of a process or of the database server, and two times in three a
+ * partition beside it. One of the {@link Operations} follows each third round. The seed decides the sequence, the
+ * victims and the lengths, but not what the processes do at that instant.
  */
 final class Faults {
 
@@ -75,8 +75,8 @@ final class Faults {
     }
 
     /**
-     * Plays for about that long, and replaces all nodes after each quarter but the last. On a slow machine it goes on until
-     * each kind has come once. Leaves everything healed.
+     * Plays for about that long, and replaces all nodes after each quarter but the last. On a slow machine it goes on
+     * until each kind has come once. Leaves everything healed.
      */
     void play(Duration duration, Operations operations) throws Exception {
         int rounds = 0;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * System#nanoTime()}, which on Linux is one clock for all processes.
  *
  * @param begunBy the reading after the first sample: it began no later
- * @param lastedUntil the reading before the last sample: it ended no earlier. With one sample, this is before {@code begunBy}
+ * @param lastedUntil the reading before the last sample: it ended no earlier. With one sample, before {@code begunBy}
  */
 record Interval(String process, long begunBy, long lastedUntil) {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the latest leadership of a node every 10 ms whether it is held, until the process ends, and journals each yes. */
+/** Asks a node's latest leadership every 10 ms whether it is held, until the process ends, and journals each yes. */
 final class LeadershipSampler {
 
     private final Candidacy candidacy;

@@ -56,7 +56,7 @@ final class Operations {
     /** Those of them whose reminders live on in running nodes. */
     final Set<String> mayFireWithoutOrder = new HashSet<>();
 
-    /** The orders whose effect or cancellation a restore has undone, while running nodes know their reminders as ended. */
+    /** The orders whose effect or cancellation a restore undid, while running nodes know their reminders as ended. */
     final Set<String> mayLackEffect = new HashSet<>();
 
     final List<String> connectionsLeftBehind = new ArrayList<>();
@@ -131,7 +131,7 @@ final class Operations {
         return new HashSet<>(jdbc.queryForList(sql, String.class));
     }
 
-    /** Promotes a synchronous standby. The leader is cut off with the old primary, whose commits hang until it is stopped. */
+    /** Promotes a synchronous standby. The leader stays with the old primary, whose commits hang until it stops. */
     private void failOver(int seconds) throws Exception {
         begin(Operation.FAILOVER_TO_A_STANDBY);
         Host leader = deployment.leaderOr(deployment.hosts.get(0));
@@ -165,7 +165,7 @@ final class Operations {
         awaitProgress();
     }
 
-    /** Copies the server while the application's tables are locked. On the old server, only the starter's stay writable. */
+    /** Copies the server while application tables are locked. On the old server, only the starter's stay writable. */
     private void move() throws Exception {
         begin(Operation.MOVE);
         JdbcTemplate old = deployment.jdbc;
@@ -250,7 +250,7 @@ final class Operations {
         }
     }
 
-    /** If all work is leased, each node must get the map, and each due order its effect, before any packet passes again. */
+    /** If all work is leased, each node must get the map, and each due order its effect, before packets pass again. */
     private void withoutUdp(Step meanwhile) throws Exception {
         begin(Operation.BLOCKED_UDP);
         Runnable heal = deployment.network.cut((from, to) -> true);

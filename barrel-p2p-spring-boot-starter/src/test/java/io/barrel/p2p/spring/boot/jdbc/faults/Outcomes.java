@@ -103,7 +103,7 @@ final class Outcomes {
         return overlaps(Kind.HELD, earlier -> true);
     }
 
-    /** The overlaps of runs whose earlier one was paused, or of the others. Nothing can end a run in a paused process. */
+    /** Overlaps of runs whose earlier one was paused, or of the others. Nothing can end a run in a paused process. */
     List<String> overlappingRuns(boolean paused) {
         return overlaps(Kind.RUN, earlier -> wasPaused(earlier) == paused);
     }

@@ -97,7 +97,7 @@ public final class Shop implements Commands {
         };
     }
 
-    /** As if all connections had reached the pool's maximum lifetime. Those in use stay open until they are returned. */
+    /** As if all connections had reached the pool's maximum lifetime. Those in use stay open until returned. */
     private String retireConnections() {
         ((HikariDataSource) Objects.requireNonNull(jdbc.getDataSource()))
                 .getHikariPoolMXBean()

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 
 /**
- * The bean that answers an {@link ApplicationProcess}, in the place of a web server. Standard input has lines of {@code <id>
- * <words>}, standard output lines of {@code <id> ok|failed <text>}.
+ * The bean that answers an {@link ApplicationProcess}, in the place of a web server. Standard input has lines of
+ * {@code <id> <words>}, standard output lines of {@code <id> ok|failed <text>}.
  */
 public interface Commands {
 
