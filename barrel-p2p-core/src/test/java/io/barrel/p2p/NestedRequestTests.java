@@ -80,7 +80,9 @@ class NestedRequestTests extends LocalNodesTest {
         startAsking(3);
 
         for (String way : List.of("101", "1010101010", "000", "0110011", "120120120", "1212", "201021")) {
-            assertThat(sendNested(0, "way", way)).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "way", way))
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
+                    .isEqualTo(way);
             assertThat(sendNested(0, "later", way))
                     .succeedsWithin(LONG_AWAIT_TIMEOUT)
                     .isEqualTo(way);
@@ -96,7 +98,9 @@ class NestedRequestTests extends LocalNodesTest {
                         MessagingConfig.builder().handlerThreads(1).build()));
 
         for (String way : List.of("0", "11", "0110011", "100110")) {
-            assertThat(sendNested(0, "way", way)).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "way", way))
+                    .succeedsWithin(LONG_AWAIT_TIMEOUT)
+                    .isEqualTo(way);
         }
     }
 
@@ -120,7 +124,8 @@ class NestedRequestTests extends LocalNodesTest {
         });
         caller.handle("back", message -> caller.request(other, "count", message.payload(), LONG_AWAIT_TIMEOUT));
 
-        assertThat(caller.request(other, "count", bytes("1"), LONG_AWAIT_TIMEOUT)).succeedsWithin(LONG_AWAIT_TIMEOUT);
+        assertThat(caller.request(other, "count", bytes("1"), LONG_AWAIT_TIMEOUT))
+                .succeedsWithin(LONG_AWAIT_TIMEOUT);
         assertThat(requested).hasValue(1_500);
     }
 
@@ -148,6 +153,8 @@ class NestedRequestTests extends LocalNodesTest {
                 .failsWithin(LONG_AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("their requests form a cycle");
-        assertThat(sendNested(0, "way", "101")).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo("101");
+        assertThat(sendNested(0, "way", "101"))
+                .succeedsWithin(LONG_AWAIT_TIMEOUT)
+                .isEqualTo("101");
     }
 }

@@ -73,7 +73,8 @@ class ReleasedNodeTests extends LocalNodesTest {
             a.close();
             nodes.remove(a);
             awaitStatus(a.name, MemberStatus.LEFT);
-            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> again.request("members").contains(a.name + "=left"));
+            await().atMost(LONG_AWAIT_TIMEOUT)
+                    .until(() -> again.request("members").contains(a.name + "=left"));
             startCommunicating("a", again.request("contact"));
             awaitCommunication(again);
             again.leave();

@@ -49,7 +49,9 @@ class DepartedMemberTests {
             cluster.advance(SETTLE);
             cluster.partition(cluster.nodes().subList(0, partitioned));
             cluster.advance(Duration.ofMinutes(13));
-            assertThat(all).filteredOn(candidacy -> candidacy.leadership().isPresent()).hasSize(2);
+            assertThat(all)
+                    .filteredOn(candidacy -> candidacy.leadership().isPresent())
+                    .hasSize(2);
 
             cluster.heal();
             cluster.await(
@@ -58,7 +60,9 @@ class DepartedMemberTests {
                     Duration.ofMinutes(2));
             cluster.advance(Duration.ofSeconds(2));
 
-            assertThat(all).filteredOn(candidacy -> candidacy.leadership().isPresent()).hasSize(1);
+            assertThat(all)
+                    .filteredOn(candidacy -> candidacy.leadership().isPresent())
+                    .hasSize(1);
             assertThat(cluster.nodes())
                     .allSatisfy(node -> assertThat(
                                     node.p2p().leaders().elections().get(0).candidates())

@@ -31,7 +31,8 @@ final class RunDigest {
             add(now, node, membershipInput.input());
             return;
         }
-        if (input instanceof NodeInput.Received received && received.message() instanceof MembershipMessage membershipMessage) {
+        if (input instanceof NodeInput.Received received
+                && received.message() instanceof MembershipMessage membershipMessage) {
             add(now, node, new MembershipInput.Received(received.from(), membershipMessage));
             return;
         }

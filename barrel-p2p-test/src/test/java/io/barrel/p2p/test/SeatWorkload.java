@@ -87,7 +87,8 @@ public final class SeatWorkload implements SimProtocols.Listener {
             greatest.merge(seatNotice.seat(), seatNotice.fence(), (one, two) -> one.compareTo(two) < 0 ? two : one);
             Fence own = ownGreatest.put(node + " " + seatNotice.seat(), seatNotice.fence());
             if (own != null && own.compareTo(seatNotice.fence()) >= 0) {
-                ownBackwards.add("seat " + seatNotice.seat() + " of " + node + ": " + seatNotice.fence() + " after " + own);
+                ownBackwards.add(
+                        "seat " + seatNotice.seat() + " of " + node + ": " + seatNotice.fence() + " after " + own);
             }
             Long free = freeSince.remove(seatNotice.seat());
             if (free != null) {
@@ -95,8 +96,8 @@ public final class SeatWorkload implements SimProtocols.Listener {
             }
             here.put(seatNotice.seat(), seatNotice.fence());
         } else if (seatNotice instanceof SeatNotice.Releasing) {
-            NodeInput released =
-                    new NodeInput.Execute(new ClaimCommand.ReleasedAll(group, Map.of(seatNotice.seat(), seatNotice.fence())));
+            NodeInput released = new NodeInput.Execute(
+                    new ClaimCommand.ReleasedAll(group, Map.of(seatNotice.seat(), seatNotice.fence())));
             cluster.protocols().injectLater(node, released, Duration.ofMillis(20));
         } else if (seatNotice instanceof SeatNotice.Lost lost) {
             losses.add(lost.reason());
@@ -169,7 +170,8 @@ public final class SeatWorkload implements SimProtocols.Listener {
             nodes.stream()
                     .filter(node -> !Objects.equals(
                             cluster.protocols().claims(node).group(group).holder(seatNumber), fence))
-                    .forEach(node -> found.add("n" + node + " takes seat " + seatNumber + " of " + group + " to be held by "
+                    .forEach(node -> found.add("n" + node + " takes seat " + seatNumber + " of " + group
+                            + " to be held by "
                             + cluster.protocols().claims(node).group(group).holder(seatNumber) + ", not " + fence));
         }
         return found;

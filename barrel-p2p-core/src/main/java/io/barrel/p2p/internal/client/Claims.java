@@ -91,7 +91,9 @@ public final class Claims implements Capability {
     /** As {@link #pause(String)}, unless the group was joined again with another listener. */
     public CompletableFuture<Void> pause(String group, SeatListener listener) {
         Joined participation = joined.get(group);
-        return participation != null && participation.listener().equals(listener) ? pause(group) : CompletableFuture.completedFuture(null);
+        return participation != null && participation.listener().equals(listener)
+                ? pause(group)
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Takes no more seats of a group. Each seat of this node is handed over when it is {@link #released}. */
@@ -213,7 +215,9 @@ public final class Claims implements Capability {
         RunningNode node = live;
         return node != null
                 && !node.node().isTimeInDoubt()
-                && node.view().pauseDetector().isFresh(node.node().now(), node.node().wallMillis());
+                && node.view()
+                        .pauseDetector()
+                        .isFresh(node.node().now(), node.node().wallMillis());
     }
 
     /** Sets one executor for all kinds of callbacks from now on. */

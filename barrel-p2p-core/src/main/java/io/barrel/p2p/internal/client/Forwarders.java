@@ -52,7 +52,9 @@ public final class Forwarders {
                 .limit(ASKED)
                 .map(member -> request.apply(member).toCompletableFuture().handle((agreed, failure) -> {
                     if (failure != null && !isKnownToHaveLeft(member)) {
-                        throw failure instanceof CompletionException wrapped ? wrapped : new CompletionException(failure);
+                        throw failure instanceof CompletionException wrapped
+                                ? wrapped
+                                : new CompletionException(failure);
                     }
                     return failure == null && agreed && done.complete(null);
                 }))
@@ -94,7 +96,8 @@ public final class Forwarders {
         if (failure == null) {
             return "the members that it asked have left too";
         }
-        return failure.getCause() instanceof MessagingException messagingFailure && messagingFailure.failure() == MessagingFailure.NO_HANDLER
+        return failure.getCause() instanceof MessagingException messagingFailure
+                        && messagingFailure.failure() == MessagingFailure.NO_HANDLER
                 ? "members of an earlier release cannot forward them"
                 : "no member has confirmed them (" + failure.getCause() + ")";
     }

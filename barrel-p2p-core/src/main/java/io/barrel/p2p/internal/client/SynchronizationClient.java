@@ -101,7 +101,10 @@ public final class SynchronizationClient implements Synchronization, Capability 
     @Override
     public void bindTo(MeterRegistry registry) {
         for (SyncState state : SyncState.values()) {
-            gauge("sync.state", "1 for the current synchronization state, else 0", current -> current.state() == state ? 1 : 0)
+            gauge(
+                            "sync.state",
+                            "1 for the current synchronization state, else 0",
+                            current -> current.state() == state ? 1 : 0)
                     .tag("state", state.word())
                     .register(registry);
         }

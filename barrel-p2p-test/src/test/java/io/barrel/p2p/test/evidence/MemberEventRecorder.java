@@ -43,9 +43,11 @@ final class MemberEventRecorder implements SimProtocols.Listener {
             revived++;
         } else if (event instanceof ServiceDown down && down.node().equals(subject)) {
             servicesGone++;
-        } else if (event instanceof ServiceRegistered registered && registered.node().equals(subject)) {
+        } else if (event instanceof ServiceRegistered registered
+                && registered.node().equals(subject)) {
             servicesBack++;
-        } else if (event instanceof ServiceUnregistered unregistered && unregistered.node().equals(subject)) {
+        } else if (event instanceof ServiceUnregistered unregistered
+                && unregistered.node().equals(subject)) {
             withdrawals++;
         }
     }

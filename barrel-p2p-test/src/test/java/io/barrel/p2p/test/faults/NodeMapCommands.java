@@ -67,7 +67,9 @@ final class NodeMapCommands {
         } catch (CompletionException e) {
             printEvent(
                     "failed",
-                    e.getCause() instanceof StoreException storeFailure ? storeFailure.reason().word() : "otherwise");
+                    e.getCause() instanceof StoreException storeFailure
+                            ? storeFailure.reason().word()
+                            : "otherwise");
             return false;
         }
     }

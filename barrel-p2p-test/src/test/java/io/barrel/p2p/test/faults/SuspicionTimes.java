@@ -110,7 +110,8 @@ class SuspicionTimes {
     }
 
     private static long awaitEvent(NodeProcess witness, String type, int victim, long begin) {
-        return await().atMost(LONG_AWAIT_TIMEOUT).until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
+        return await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
     }
 
     private static long firstEvent(NodeProcess witness, String type, int victim, long begin) {

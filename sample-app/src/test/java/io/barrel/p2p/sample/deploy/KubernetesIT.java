@@ -237,7 +237,8 @@ class KubernetesIT {
 
     private void awaitProbes(Container pod, Integer... expected) {
         assertThat(pod.port()).isPositive(); // a start may take longer than the rest
-        await().atMost(PROCESS_TIMEOUT).untilAsserted(() -> assertThat(probes(pod)).containsExactly(expected));
+        await().atMost(PROCESS_TIMEOUT)
+                .untilAsserted(() -> assertThat(probes(pod)).containsExactly(expected));
     }
 
     /** What the probes get: start, liveness, readiness. */

@@ -92,7 +92,8 @@ public final class Locks implements Capability {
         Lease lease = new Lease(
                 this, known, token, decision, exclusive == null ? decision : future(locks, Result.REFUSED), exclusive);
         completeOnStop(locks, lease.end(), () -> lease.end().complete(null));
-        Runnable ask = () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
+        Runnable ask =
+                () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
         if (exclusive == null) {
             ask.run();
         } else {

@@ -138,7 +138,8 @@ final class RunningLocks implements LockContext {
 
     private static LockReply replyForFailure(NodeId from, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof MessagingException messagingFailure && messagingFailure.failure() == MessagingFailure.NO_HANDLER) {
+        if (cause instanceof MessagingException messagingFailure
+                && messagingFailure.failure() == MessagingFailure.NO_HANDLER) {
             return LockReply.of(Outcome.FOREIGN);
         }
         log.atDebug().setCause(failure).log("{} did not answer a request about a lock", from);
@@ -235,7 +236,8 @@ final class RunningLocks implements LockContext {
     public boolean isPresent(NodeId member) {
         return services.roster()
                 .member(member)
-                .filter(lockMachine -> lockMachine.status() == MemberStatus.ALIVE || lockMachine.status() == MemberStatus.SUSPECT)
+                .filter(lockMachine ->
+                        lockMachine.status() == MemberStatus.ALIVE || lockMachine.status() == MemberStatus.SUSPECT)
                 .isPresent();
     }
 

@@ -475,7 +475,11 @@ public final class RemindersClient implements Reminders, Capability {
         TopicHandler topic = topics.get(request.topic());
         try {
             TickPlan plan = TickPlan.repeated(
-                    readers.read(definition.recurrence()), definition.options(), request.due(), request.after(), request.now());
+                    readers.read(definition.recurrence()),
+                    definition.options(),
+                    request.due(),
+                    request.after(),
+                    request.now());
             submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), plan));
             if (topic != null) {
                 topic.onPlanned(request.name());

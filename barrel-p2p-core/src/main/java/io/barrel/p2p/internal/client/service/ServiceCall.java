@@ -145,7 +145,8 @@ final class ServiceCall {
 
     private boolean isRetryable(Throwable failure) {
         if (failure instanceof MessagingException messagingFailure) {
-            return !FINAL.contains(messagingFailure.failure()) && (idempotent || !messagingFailure.mayHaveBeenHandled());
+            return !FINAL.contains(messagingFailure.failure())
+                    && (idempotent || !messagingFailure.mayHaveBeenHandled());
         }
         // This call cancelled the request itself, because the instance is suspected.
         return failure instanceof CancellationException && idempotent;

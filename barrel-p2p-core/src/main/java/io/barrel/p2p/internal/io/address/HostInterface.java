@@ -123,8 +123,10 @@ record HostInterface(String name, int index, Kind kind, List<Address> addresses)
             if (interfaceAddress != null && interfaceAddress.getAddress() != null) {
                 InetAddress address = interfaceAddress.getAddress();
                 String key = HexFormat.of().formatHex(address.getAddress());
-                addresses.add(
-                        new Address(address, interfaceAddress.getNetworkPrefixLength(), lifetime.getOrDefault(key, Lifetime.STABLE)));
+                addresses.add(new Address(
+                        address,
+                        interfaceAddress.getNetworkPrefixLength(),
+                        lifetime.getOrDefault(key, Lifetime.STABLE)));
             }
         }
         Collections.reverse(addresses);

@@ -137,8 +137,8 @@ public final class LocalAddresses {
                 boolean ipv6 = !(address.address() instanceof Inet4Address);
                 if (isReachable(address.address(), ipv6)) {
                     DefaultRoute route = routes.stream()
-                            .filter(defaultRoute ->
-                                    defaultRoute.ipv6() == ipv6 && defaultRoute.interfaceName().equals(nic.name()))
+                            .filter(defaultRoute -> defaultRoute.ipv6() == ipv6
+                                    && defaultRoute.interfaceName().equals(nic.name()))
                             .min(Comparator.comparingLong(DefaultRoute::metric))
                             .orElse(null);
                     candidates.add(new Candidate(nic, address, route, ipv6 ? 0 : position));

@@ -108,7 +108,8 @@ final class ShuffleProtocol {
         }
         int hops = context.config().prwl();
         int left = Math.max(0, Math.min(shuffle.ttl(), hops) - 1);
-        Neighbour next = left > 0 && path.size() < hops ? views.active().random(context.random(), path::contains) : null;
+        Neighbour next =
+                left > 0 && path.size() < hops ? views.active().random(context.random(), path::contains) : null;
         if (next == null) {
             sendReply(from, shuffle, now);
         } else {

@@ -84,7 +84,8 @@ final class TombstoneCutoffs {
             int bytes = DurableEntryTable.ENTRY_OVERHEAD_BYTES + removal.bytes();
             sample.add(new Candidate(group, rules.changedAt(removal), bytes, depths.merge(group, bytes, Integer::sum)));
         }
-        sample.sort(Comparator.comparingInt(tombstone -> (tombstone.group().equals(CLEARS) ? Integer.MAX_VALUE : 0) - tombstone.depth()));
+        sample.sort(Comparator.comparingInt(
+                tombstone -> (tombstone.group().equals(CLEARS) ? Integer.MAX_VALUE : 0) - tombstone.depth()));
         return sample;
     }
 

@@ -115,8 +115,8 @@ public final class RegistryMonitor implements RegistryCheck {
                 .forEach(row -> evidence(row.node(), row.address()));
         outsiders
                 .values()
-                .removeIf(
-                        evidence -> isMember(evidence.peer().node()) || (evidence.isEmpty() && (accepted || !evidence.excludes(isForeign()))));
+                .removeIf(evidence -> isMember(evidence.peer().node())
+                        || (evidence.isEmpty() && (accepted || !evidence.excludes(isForeign()))));
         List<Finding> findings = outsiders.values().stream()
                 .flatMap(evidence -> evidence.finding(isForeign()).stream())
                 .filter(finding -> !accepted || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
@@ -201,7 +201,8 @@ public final class RegistryMonitor implements RegistryCheck {
         reading = false;
         renewalDue |= !done;
         if (done) {
-            outsiders.forEach((node, evidence) -> evidence.onRead(registry.rows().get(node), loop.now()));
+            outsiders.forEach(
+                    (node, evidence) -> evidence.onRead(registry.rows().get(node), loop.now()));
         } else {
             outsiders.values().forEach(evidence -> evidence.onReadFailed(loop.now()));
         }

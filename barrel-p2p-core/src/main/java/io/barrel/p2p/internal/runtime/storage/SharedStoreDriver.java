@@ -195,7 +195,8 @@ public final class SharedStoreDriver {
         calls.call(call, new SharedStoreCalls.Callback<>() {
             @Override
             public void onSuccess(SharedStoreInput result) {
-                problems.onSetAside(stateName, result instanceof SharedStoreInput.Repaired repaired ? repaired.setAside() : 0);
+                problems.onSetAside(
+                        stateName, result instanceof SharedStoreInput.Repaired repaired ? repaired.setAside() : 0);
                 endedReminders.onResult(stateName, result);
                 feed(stateName, result);
             }

@@ -29,7 +29,8 @@ final class Candidates {
     /** Another participant that does the work without a lease; null if there is none. */
     static @Nullable NodeId withoutLease(ClaimGroup group, NodeId self) {
         return group.present().entrySet().stream()
-                .filter(entry -> !entry.getValue().exclusive() && !entry.getKey().equals(self))
+                .filter(entry ->
+                        !entry.getValue().exclusive() && !entry.getKey().equals(self))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(null);

@@ -83,8 +83,10 @@ final class ClaimCodec {
                 throw new MalformedInputException("more seats are handed over than the group has");
             }
             handedSeats.getSeatsList().forEach(seat -> checkedSeat(seat, seats));
-            handed.add(
-                    new HandOver(NodeId.of(handedSeats.getHeir()), handedSeats.getTerm(), Set.copyOf(new TreeSet<>(handedSeats.getSeatsList()))));
+            handed.add(new HandOver(
+                    NodeId.of(handedSeats.getHeir()),
+                    handedSeats.getTerm(),
+                    Set.copyOf(new TreeSet<>(handedSeats.getSeatsList()))));
         }
         if (from.getJoined() < 0) {
             throw new MalformedInputException("a stamp is negative");

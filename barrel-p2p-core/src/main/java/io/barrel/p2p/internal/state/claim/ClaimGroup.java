@@ -96,7 +96,8 @@ final class ClaimGroup {
         }
         shared.clear();
         claims.values().stream()
-                .filter(claimEntry -> NameSharing.shares(localScope, claimEntry.party().scope(), scopes))
+                .filter(claimEntry ->
+                        NameSharing.shares(localScope, claimEntry.party().scope(), scopes))
                 .forEach(claimEntry -> shared.put(claimEntry.party().node(), claimEntry));
         present.clear();
         List<Participant> participants = new ArrayList<>();
@@ -219,7 +220,9 @@ final class ClaimGroup {
     private void findSuccessors() {
         successors.clear();
         Map<Integer, Long> terms = new HashMap<>();
-        shared.values().forEach(claimEntry -> claimEntry.claim().held().forEach((seat, term) -> terms.merge(seat, term, Math::max)));
+        shared.values()
+                .forEach(claimEntry ->
+                        claimEntry.claim().held().forEach((seat, term) -> terms.merge(seat, term, Math::max)));
         for (ClaimEntry claimEntry : shared.values()) {
             for (HandOver handOver : claimEntry.claim().handOvers()) {
                 if (claims.containsKey(handOver.successor()) && !shared.containsKey(handOver.successor())) {

@@ -76,7 +76,9 @@ final class SeatHandOvers {
     /** Whether a seat is reserved for a node because it was handed to it. */
     boolean isReservedFor(int seat, NodeId node, long now) {
         Reservation reservation = reservations.get(seat);
-        return reservation != null && reservation.successor().equals(node) && now < reservation.since() + RESERVATION_MILLIS;
+        return reservation != null
+                && reservation.successor().equals(node)
+                && now < reservation.since() + RESERVATION_MILLIS;
     }
 
     /** The hand-overs that this node announces. */

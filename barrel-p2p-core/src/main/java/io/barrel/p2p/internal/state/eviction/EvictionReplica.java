@@ -214,7 +214,11 @@ public final class EvictionReplica implements ReplicatedState {
         }
         boolean isForAll = now < forwardedUntil && before != null && ByteString.EMPTY.equals(before.value());
         KeyHash unless = legacyOnly ? EvictionBus.LEGACY_KEYS : sent.unless();
-        put(sent, writerScope == null || isForAll ? ByteString.EMPTY : new EvictionValue(writerScope, unless, false).encode());
+        put(
+                sent,
+                writerScope == null || isForAll
+                        ? ByteString.EMPTY
+                        : new EvictionValue(writerScope, unless, false).encode());
     }
 
     private void keepForCurrentNodes(ReplicaEntry ofAll, String cache) {

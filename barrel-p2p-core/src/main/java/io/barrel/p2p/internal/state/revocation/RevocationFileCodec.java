@@ -94,15 +94,19 @@ public final class RevocationFileCodec {
     }
 
     private static StoredRevocation held(RevocationProto.HeldRevocation revocation, String cluster) {
-        SignedRevocation signed = RevocationCodec.decode(new ReplicaEntry(revocation.getKey(), revocation.getVersion(), revocation.getValue()));
+        SignedRevocation signed = RevocationCodec.decode(
+                new ReplicaEntry(revocation.getKey(), revocation.getVersion(), revocation.getValue()));
         if (!signed.isSignedFor(cluster)) {
             throw new MalformedInputException("the revocation of " + signed.node() + " has a wrong signature");
         }
-        return new StoredRevocation(signed, revocation.getLocal(), liftedFor(revocation.getLiftedFor()), freed(revocation));
+        return new StoredRevocation(
+                signed, revocation.getLocal(), liftedFor(revocation.getLiftedFor()), freed(revocation));
     }
 
     private static Set<String> freed(RevocationProto.HeldRevocation revocation) {
-        return revocation.getFreedList().stream().map(RevocationFileCodec::fingerprint).collect(Collectors.toSet());
+        return revocation.getFreedList().stream()
+                .map(RevocationFileCodec::fingerprint)
+                .collect(Collectors.toSet());
     }
 
     private static @Nullable String liftedFor(ByteString fingerprint) {

@@ -101,7 +101,9 @@ public final class RevocationRegistry implements RevocationCheck {
     /** Restores the revocations from before the last stop. */
     synchronized void restore(Collection<StoredRevocation> stored) {
         stored.forEach(revocation -> held.put(
-                RevocationCodec.key(revocation.signed().issuerKey(), revocation.signed().node()), revocation));
+                RevocationCodec.key(
+                        revocation.signed().issuerKey(), revocation.signed().node()),
+                revocation));
         denyList = buildDenyList();
     }
 
@@ -125,7 +127,8 @@ public final class RevocationRegistry implements RevocationCheck {
     }
 
     private boolean isHonoured(StoredRevocation revocation) {
-        return revocation.local() || revokers.contains(revocation.signed().issuerKey().fingerprint());
+        return revocation.local()
+                || revokers.contains(revocation.signed().issuerKey().fingerprint());
     }
 
     /**

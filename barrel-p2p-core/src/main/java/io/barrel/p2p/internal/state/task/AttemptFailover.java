@@ -107,7 +107,8 @@ public final class AttemptFailover {
         NodeId assignee = state.attempt().assignee();
         return assignee != null
                 && !assignee.equals(ports.self())
-                && participants(name).stream().anyMatch(participant -> participant.node().equals(assignee));
+                && participants(name).stream()
+                        .anyMatch(participant -> participant.node().equals(assignee));
     }
 
     /** Whether this node is the assignee, and the holder of the seat still waits for it. */

@@ -56,7 +56,9 @@ final class StateExtrasCodec {
                 control.getFormerUntil() == 0
                         ? null
                         : new PreviousRecurrence(
-                                control.getFormerRecurrence(), number(control.getFormerFirst()), number(control.getFormerUntil())),
+                                control.getFormerRecurrence(),
+                                number(control.getFormerFirst()),
+                                number(control.getFormerUntil())),
                 control.getContinues());
     }
 

@@ -78,7 +78,8 @@ class HostInterfaceTests {
         "fd00::1, 64, 10.0.0.1, false"
     })
     void hostsOfOneNetworkAreNear(String address, int prefix, String host, boolean near) throws UnknownHostException {
-        HostInterface.Address interfaceAddress = new HostInterface.Address(InetAddress.getByName(address), prefix, Lifetime.STABLE);
+        HostInterface.Address interfaceAddress =
+                new HostInterface.Address(InetAddress.getByName(address), prefix, Lifetime.STABLE);
 
         assertThat(interfaceAddress.isInSubnet(InetAddress.getByName(host))).isEqualTo(near);
     }

@@ -48,8 +48,7 @@ class AbandonedDialTests {
         }
 
         assertThat(client.dialFailures).isNotEmpty();
-        await().atMost(AWAIT_TIMEOUT)
-                .until(() -> server.transport.statistics().pendingHandshakes() == 0);
+        await().atMost(AWAIT_TIMEOUT).until(() -> server.transport.statistics().pendingHandshakes() == 0);
         assertThat(server.authenticator.reports)
                 .extracting(HandshakeReport::failure)
                 .doesNotContain(AuthFailure.HANDSHAKE_TIMEOUT);

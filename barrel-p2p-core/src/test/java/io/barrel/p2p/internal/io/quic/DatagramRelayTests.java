@@ -35,8 +35,7 @@ class DatagramRelayTests {
     }
 
     private static void dial(TransportTestNode node, PeerAddress address) {
-        node.run(() ->
-                node.transport.dial(new DialRequest(address, B, 0, false, AWAIT_TIMEOUT.toMillis())));
+        node.run(() -> node.transport.dial(new DialRequest(address, B, 0, false, AWAIT_TIMEOUT.toMillis())));
     }
 
     private void assertLinkedAt(TransportTestNode a, PeerAddress address) {

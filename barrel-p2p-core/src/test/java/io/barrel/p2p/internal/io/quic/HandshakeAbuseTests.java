@@ -132,8 +132,7 @@ class HandshakeAbuseTests {
         fixture.awaitRefusals(node, AuthFailure.MALFORMED_MESSAGE, connections.size());
 
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.MALFORMED_MESSAGE);
-        await().atMost(AWAIT_TIMEOUT)
-                .until(() -> connections.stream().allMatch(RawConnection::isClosed));
+        await().atMost(AWAIT_TIMEOUT).until(() -> connections.stream().allMatch(RawConnection::isClosed));
         assertThat(connections)
                 .allSatisfy(
                         connection -> assertThat(connection.closeCode()).isEqualTo(CloseReason.AUTHENTICATION.code()));

@@ -67,14 +67,12 @@ class HostilePeerTests {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Link link = a.link(b);
-            await().atMost(AWAIT_TIMEOUT)
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        for (int i = 0; i < 32 && b.ends.isEmpty() && a.ends.isEmpty(); i++) {
-                            openStream(a, link, "x", new NonReading());
-                        }
-                        return b.ends.size() == 1;
-                    });
+            await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                for (int i = 0; i < 32 && b.ends.isEmpty() && a.ends.isEmpty(); i++) {
+                    openStream(a, link, "x", new NonReading());
+                }
+                return b.ends.size() == 1;
+            });
             assertThat(b.ends).containsExactly(new LinkEnd(LinkEnd.By.US, CloseReason.PROTOCOL_ERROR));
         }
     }
@@ -186,12 +184,10 @@ class HostilePeerTests {
                         .start();
                 RawPeer peer = new RawPeer(TestCertificate.fresh())) {
             RawConnection connection = peer.dial(b.address());
-            await().atMost(AWAIT_TIMEOUT)
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        connection.whenUp(HostilePeerTests::sendDatagrams);
-                        return !b.authenticator.reports.isEmpty();
-                    });
+            await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                connection.whenUp(HostilePeerTests::sendDatagrams);
+                return !b.authenticator.reports.isEmpty();
+            });
             assertThat(b.authenticator.reports)
                     .allSatisfy(report -> assertThat(report.failure()).isEqualTo(AuthFailure.MALFORMED_MESSAGE));
             await().until(() -> b.transport.statistics().pendingHandshakes() == 0);

@@ -124,8 +124,7 @@ class LossTests {
                 TransportTestNode b = TransportTestNode.start("b");
                 UdpRelay relay = new UdpRelay(b.address(), new FirstConnection())) {
             a.dial(relay.address(), true, AWAIT_TIMEOUT.toMillis());
-            await().atMost(AWAIT_TIMEOUT)
-                    .until(() -> a.links.size() == 1 || a.dialFailures.size() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> a.links.size() == 1 || a.dialFailures.size() == 1);
             assertThat(a.dialFailures).isEmpty();
             await().until(() -> b.links.size() == 1);
             await().until(() -> a.transport.statistics().pendingHandshakes() == 0

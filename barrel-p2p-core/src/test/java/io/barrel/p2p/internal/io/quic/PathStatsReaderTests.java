@@ -101,8 +101,7 @@ class PathStatsReaderTests {
             nat.rebind();
             sendMuch(link);
 
-            await().atMost(AWAIT_TIMEOUT)
-                    .until(() -> !path(b, theirs).address().equals(before));
+            await().atMost(AWAIT_TIMEOUT).until(() -> !path(b, theirs).address().equals(before));
             assertThat(path(b, theirs).roundTrip()).isPositive();
             assertThat(b.ends).isEmpty();
         }

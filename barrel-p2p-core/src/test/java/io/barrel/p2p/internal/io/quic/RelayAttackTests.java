@@ -111,8 +111,7 @@ class RelayAttackTests {
         // HELLO with CHALLENGE, then RESPONSE: the node has accepted the signature when it sends OK.
         RawHandshake genuine = new RawHandshake(first, fixture.handshakes("mallory"), System::currentTimeMillis, 2);
         int helloChallengeResponse = 2 + 1 + 1 + 2 + 6 + 32 + 2 + 41 + 2 + 65;
-        await().atMost(AWAIT_TIMEOUT)
-                .until(() -> first.receivedMessages().length > helloChallengeResponse);
+        await().atMost(AWAIT_TIMEOUT).until(() -> first.receivedMessages().length > helloChallengeResponse);
         assertThat(first.refusal()).isEmpty();
         List<byte[]> recorded = List.copyOf(genuine.sent);
         assertThat(recorded).hasSize(2);

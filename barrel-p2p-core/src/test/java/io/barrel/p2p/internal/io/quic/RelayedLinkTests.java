@@ -29,8 +29,7 @@ class RelayedLinkTests {
                 TransportTestNode b = TransportTestNode.start("b")) {
             forward(a, b);
             forward(b, a);
-            a.run(() -> a.transport.dial(
-                    DialRequest.over(ROUTE, b.address(), 0, AWAIT_TIMEOUT.toMillis())));
+            a.run(() -> a.transport.dial(DialRequest.over(ROUTE, b.address(), 0, AWAIT_TIMEOUT.toMillis())));
             await().atMost(AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
             a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[10_000]);
             await().atMost(AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);

@@ -128,13 +128,17 @@ public final class P2pMaps {
     /** A key as an operator has typed it. Checked if this application has opened the map. */
     ByteBuffer key(String map, String key) {
         Known knownMap = known.get(map);
-        return knownMap == null ? StandardCharsets.UTF_8.encode(key) : knownMap.keys().typed(key);
+        return knownMap == null
+                ? StandardCharsets.UTF_8.encode(key)
+                : knownMap.keys().typed(key);
     }
 
     /** A value as an operator has typed it: text, or JSON. Checked if this application has opened the map. */
     ByteBuffer value(String map, String value) {
         Known knownMap = known.get(map);
-        return knownMap == null ? StandardCharsets.UTF_8.encode(value) : knownMap.values().typed(value);
+        return knownMap == null
+                ? StandardCharsets.UTF_8.encode(value)
+                : knownMap.values().typed(value);
     }
 
     /** The same for a value that an operator has given as bytes. */

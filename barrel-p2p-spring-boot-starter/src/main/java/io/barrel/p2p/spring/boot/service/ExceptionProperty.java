@@ -25,7 +25,9 @@ record ExceptionProperty(String name, Field field, @Nullable Method accessor) {
     /** The properties of a class and of those of its superclasses that belong to the application. */
     static List<ExceptionProperty> of(Class<?> type) {
         List<ExceptionProperty> properties = new ArrayList<>();
-        for (Class<?> current = type; current != null && !ServiceContract.isLibraryType(current); current = current.getSuperclass()) {
+        for (Class<?> current = type;
+                current != null && !ServiceContract.isLibraryType(current);
+                current = current.getSuperclass()) {
             for (Field field : current.getDeclaredFields()) {
                 Method accessor = accessor(current, field);
                 if (!Modifier.isStatic(field.getModifiers())

@@ -126,7 +126,12 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                 return null;
             }
             used = true;
-            Lease lease = node.locks().acquire(configuration.getName(), configuration.getLockAtMostFor(), configuration.getLockAtLeastFor(), task);
+            Lease lease = node.locks()
+                    .acquire(
+                            configuration.getName(),
+                            configuration.getLockAtMostFor(),
+                            configuration.getLockAtLeastFor(),
+                            task);
             leases.add(lease);
             lease.ended().thenRun(() -> leases.remove(lease));
             return lease;

@@ -66,7 +66,8 @@ class BackupOperationsTests {
 
     @ParameterizedTest
     @CsvSource({"SERVLET, management.server.port=0", "REACTIVE, server.port=0"})
-    void linesOfAnySizeAreImportedAndExported(WebApplicationType type, String port) throws IOException, InterruptedException {
+    void linesOfAnySizeAreImportedAndExported(WebApplicationType type, String port)
+            throws IOException, InterruptedException {
         String value = "Gr\u00fc\u00dfe \"\\\n\u2028 \ud83d\ude00" + "x".repeat(1_000);
         JsonMapper mapper = new JsonMapper();
         String lines = IntStream.range(0, 3_000)

@@ -31,7 +31,8 @@ class NameConflictTests {
                 NodeApplication mail =
                         start("mail", "barrel.p2p.contact-nodes=" + orders.contact(), "barrel.p2p.scope=application")) {
             // Not before: while an application starts, it resets the logging of all.
-            Stream.of(orders, billing, mail).forEach(application -> application.node().leaders().campaign("cleanup"));
+            Stream.of(orders, billing, mail)
+                    .forEach(application -> application.node().leaders().campaign("cleanup"));
 
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 assertThat(orders.json("/p2p/scope")).hasToString(CONFLICT.formatted("orders", "billing"));

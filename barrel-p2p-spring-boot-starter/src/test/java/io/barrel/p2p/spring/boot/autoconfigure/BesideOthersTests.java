@@ -94,7 +94,8 @@ class BesideOthersTests {
     }
 
     private static void assertThatDeskListensAndServes(ConfigurableApplicationContext context, NodeApplication other) {
-        await().atMost(AWAIT_TIMEOUT).until(() -> other.node().services().services().contains("greeting"));
+        await().atMost(AWAIT_TIMEOUT)
+                .until(() -> other.node().services().services().contains("greeting"));
 
         other.node().gossip().publish("news", "hello".getBytes(StandardCharsets.UTF_8));
         String greeting = other.context

@@ -82,10 +82,12 @@ class ChildContextsTests {
                 .run(middle -> {
                     try (var child = child(middle, Desk.class)) {
                         assertThatDeskIsCalled(child);
-                        assertThat(middle.getBean("other", RecordingBean.class).received).containsExactly("hello");
+                        assertThat(middle.getBean("other", RecordingBean.class).received)
+                                .containsExactly("hello");
                     }
                     mock.broadcast("news", "again".getBytes(UTF_8));
-                    assertThat(middle.getBean("other", RecordingBean.class).received).containsExactly("hello", "again");
+                    assertThat(middle.getBean("other", RecordingBean.class).received)
+                            .containsExactly("hello", "again");
                 }));
     }
 
@@ -252,11 +254,13 @@ class ChildContextsTests {
                         mock.publish(tide);
                         mock.publish(UP);
 
-                        assertThat(parent.getBean(AllEventsRecorder.class).received).containsExactly(tide, UP);
+                        assertThat(parent.getBean(AllEventsRecorder.class).received)
+                                .containsExactly(tide, UP);
                         assertThat(parent.getBean(Boating.class).received).containsExactly(tide);
                         assertThat(child.getBean("boating", Boating.class).received)
                                 .isEmpty();
-                        assertThat(child.getBean(AllEventsRecorder.class).received).containsExactly(tide, UP);
+                        assertThat(child.getBean(AllEventsRecorder.class).received)
+                                .containsExactly(tide, UP);
                         assertThat(output).contains("The beans [boating] of");
                     }
                 });

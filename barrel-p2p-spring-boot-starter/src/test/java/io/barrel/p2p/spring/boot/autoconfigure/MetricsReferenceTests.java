@@ -143,7 +143,8 @@ class MetricsReferenceTests {
         assertThat(gossip.publish("failing", nothing)).succeedsWithin(AWAIT_TIMEOUT);
         assertThat(messaging.request(to.name(), "echo", nothing, AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
         for (String address : List.of("failing", "nobody")) {
-            assertThat(messaging.request(to.name(), address, nothing, AWAIT_TIMEOUT)).failsWithin(AWAIT_TIMEOUT);
+            assertThat(messaging.request(to.name(), address, nothing, AWAIT_TIMEOUT))
+                    .failsWithin(AWAIT_TIMEOUT);
         }
         assertThat(messaging.request(NodeId.of("nobody@nowhere"), "echo", nothing, AWAIT_TIMEOUT))
                 .failsWithin(AWAIT_TIMEOUT);

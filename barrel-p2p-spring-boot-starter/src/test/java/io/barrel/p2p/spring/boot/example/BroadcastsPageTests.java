@@ -57,7 +57,8 @@ class BroadcastsPageTests {
                                             .prices())
                                     .isEqualTo(Map.of("tea", price)));
                 }
-                await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(leaver + " is up, "));
+                await().atMost(AWAIT_TIMEOUT)
+                        .untilAsserted(() -> assertThat(output).contains(leaver + " is up, "));
             }
             await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(leaver + " left"));
 

@@ -20,9 +20,13 @@ class CommentWidthTests {
     @ValueSource(strings = {"barrel-p2p-core", "barrel-p2p-spring-boot-starter", "barrel-p2p-test", "sample-app"})
     void commentsHaveAtMost120Columns(String module) throws IOException {
         try (Stream<Path> files = Files.walk(Page.PROJECT.resolve(module).resolve("src"))) {
-            List<Path> sources = files.filter(file -> file.toString().endsWith(".java")).toList();
+            List<Path> sources =
+                    files.filter(file -> file.toString().endsWith(".java")).toList();
             for (Path source : sources) {
-                assertThat(Files.readAllLines(source)).as("%s", source).filteredOn(TOO_WIDE.asMatchPredicate()).isEmpty();
+                assertThat(Files.readAllLines(source))
+                        .as("%s", source)
+                        .filteredOn(TOO_WIDE.asMatchPredicate())
+                        .isEmpty();
             }
         }
     }

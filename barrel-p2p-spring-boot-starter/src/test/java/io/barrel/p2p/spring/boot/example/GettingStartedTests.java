@@ -62,7 +62,8 @@ class GettingStartedTests {
                         .untilAsserted(() -> assertThat(keys(new JsonMapper().readTree(shell.run(commands.get(4)))))
                                 .isEqualTo(keys(shown)));
             }
-            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(output).contains(otherName + " is gone: left"));
+            await().atMost(AWAIT_TIMEOUT)
+                    .untilAsserted(() -> assertThat(output).contains(otherName + " is gone: left"));
         }
     }
 

@@ -33,7 +33,8 @@ class SchedulesPageTests {
         try (NodeApplication one = run(directory.resolve("one"));
                 NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             Schedules schedules = other.context.getBean(Schedules.class);
-            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> done(one).size() + done(other).size() > 2);
+            await().atMost(LONG_AWAIT_TIMEOUT)
+                    .until(() -> done(one).size() + done(other).size() > 2);
             assertThat(schedules.jobs()).extracting(JobStatus::name).containsExactly("invoices", "payments");
             assertThat(schedules.jobs()).extracting(JobStatus::recurrence).contains("cron:0 0 2 * * * Europe/Berlin");
 

@@ -41,7 +41,8 @@ class ServicesPageTests {
                         directory.resolve("one"),
                         "barrel.p2p.contact-nodes=" + other.contact())) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
-            await().atMost(AWAIT_TIMEOUT).until(() -> services.whereis("pricing").isPresent());
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> services.whereis("pricing").isPresent());
             PriceCalculator calculator = one.context.getBean(PriceCalculator.class);
 
             assertThat(calculator.cents("tea")).isEqualTo(250);
@@ -67,7 +68,8 @@ class ServicesPageTests {
                 .toList();
         try (NodeApplication one = run(List.of(PriceList.class), directory.resolve("one"))) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
-            await().atMost(AWAIT_TIMEOUT).until(() -> services.whereis("pricing").isPresent());
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> services.whereis("pricing").isPresent());
 
             assertThat(services.call("pricing", ByteBuffer.wrap(shown.get(0).getBytes(UTF_8)), AWAIT_TIMEOUT)
                             .thenApply(reply -> UTF_8.decode(reply).toString()))

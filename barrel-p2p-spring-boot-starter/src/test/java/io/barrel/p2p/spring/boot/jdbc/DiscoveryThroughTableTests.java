@@ -109,7 +109,8 @@ class DiscoveryThroughTableTests {
                     .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .withMessageContaining("barrel.p2p.cluster-name");
-            await().atMost(AWAIT_TIMEOUT).until(() -> rows().equals(List.of(a.name().value())));
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> rows().equals(List.of(a.name().value())));
         }
         try (NodeApplication b = start("b")) {
             assertThat(flags(b).get("payments")).isEmpty();

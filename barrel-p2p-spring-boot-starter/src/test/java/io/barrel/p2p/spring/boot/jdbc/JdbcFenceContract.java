@@ -360,7 +360,8 @@ abstract class JdbcFenceContract {
 
         private void awaitEnd() {
             try {
-                assertThat(end.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(end.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                        .isTrue();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

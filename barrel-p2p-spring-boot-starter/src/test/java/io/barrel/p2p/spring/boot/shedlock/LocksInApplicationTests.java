@@ -76,7 +76,8 @@ class LocksInApplicationTests {
         Early(LockProvider provider) {
             Thread thread = new Thread(() -> lock.complete(lock(provider, "early")));
             thread.start();
-            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> lock.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+            await().atMost(LONG_AWAIT_TIMEOUT)
+                    .until(() -> lock.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
         }
     }
 

@@ -155,6 +155,7 @@ class ShedLockComparison {
                         "--barrel.p2p.discovery.dir=" + directory.resolve("discovery"))
                 .directory(directory)
                 .start(directory.resolve(node + ".log")));
-        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> new TaskRecord(directory.resolve(FiveTasks.RECORD)).isReady(node));
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> new TaskRecord(directory.resolve(FiveTasks.RECORD)).isReady(node));
     }
 }

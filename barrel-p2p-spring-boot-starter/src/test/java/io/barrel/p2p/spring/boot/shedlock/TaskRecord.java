@@ -52,7 +52,8 @@ final class TaskRecord {
     }
 
     List<Run> runs(String task) {
-        List<Line> taskLines = lines.stream().filter(line -> line.task().equals(task)).toList();
+        List<Line> taskLines =
+                lines.stream().filter(line -> line.task().equals(task)).toList();
         List<Run> runs = new ArrayList<>();
         for (int i = 0; i < taskLines.size(); i++) {
             Line line = taskLines.get(i);

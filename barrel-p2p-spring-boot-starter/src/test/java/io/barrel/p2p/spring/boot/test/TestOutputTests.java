@@ -19,7 +19,8 @@ class TestOutputTests {
         "Gradle,   build/classes/java/test, build/resources/test, build/resources/main",
         "IntelliJ, out/test/classes,        out/test/resources,   out/production/resources"
     })
-    void filesOfTheTestsAreDistinguishedFromThoseOfTheApplication(String build, Path classes, Path ofTests, Path ofApplication) {
+    void filesOfTheTestsAreDistinguishedFromThoseOfTheApplication(
+            String build, Path classes, Path ofTests, Path ofApplication) {
         Path project = Path.of("project").toAbsolutePath();
         TestOutput output = TestOutput.beside(project.resolve(classes));
 

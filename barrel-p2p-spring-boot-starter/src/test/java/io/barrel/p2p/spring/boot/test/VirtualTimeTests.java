@@ -108,7 +108,8 @@ class VirtualTimeTests {
                 .gossip()
                 .subscribe(
                         "orders",
-                        broadcast -> received.add(UTF_8.decode(broadcast.payload()).toString()));
+                        broadcast ->
+                                received.add(UTF_8.decode(broadcast.payload()).toString()));
 
         CompletableFuture.runAsync(() -> gossip.publish("orders", UTF_8.encode("one")))
                 .join();

@@ -18,10 +18,12 @@ public record OutboxMeters(OutboxRelay relay) implements MeterBinder {
         Gauge.builder(PREFIX + "skipped", relay, source -> source.status().skipped())
                 .description("Outbox rows that this node cannot apply")
                 .register(registry);
-        FunctionCounter.builder(PREFIX + "recovered", relay, source -> source.status().recovered())
+        FunctionCounter.builder(
+                        PREFIX + "recovered", relay, source -> source.status().recovered())
                 .description("Outbox rows applied on behalf of their writer")
                 .register(registry);
-        FunctionCounter.builder(PREFIX + "failures", relay, source -> source.status().failures())
+        FunctionCounter.builder(
+                        PREFIX + "failures", relay, source -> source.status().failures())
                 .description("Failed attempts to drain the outbox")
                 .register(registry);
     }

@@ -88,7 +88,8 @@ class RefusedNodeTests {
 
             accept();
 
-            await().atMost(AWAIT_TIMEOUT).until(availability::getReadinessState, ReadinessState.ACCEPTING_TRAFFIC::equals);
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(availability::getReadinessState, ReadinessState.ACCEPTING_TRAFFIC::equals);
             assertThat(context.getBean(Readiness.class).isAccepting()).isTrue();
             assertThat(health(context)).isEqualTo(Status.UP);
         }

@@ -92,7 +92,8 @@ class MethodKindsTests {
                 .withBean(InAnotherPackage.class)
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
-                    assertThat(context.getBean(InAnotherPackage.class).received()).containsExactly("hello");
+                    assertThat(context.getBean(InAnotherPackage.class).received())
+                            .containsExactly("hello");
                 });
     }
 
@@ -115,8 +116,9 @@ class MethodKindsTests {
                 .withBean(WithAsync.class)
                 .run(context -> {
                     mock.broadcast("news", "hello".getBytes(UTF_8));
-                    await().untilAsserted(() ->
-                            assertThat(context.getBean(WithAsync.class).received()).containsExactly("hello"));
+                    await().untilAsserted(() -> assertThat(
+                                    context.getBean(WithAsync.class).received())
+                            .containsExactly("hello"));
                     await().until(() -> mock.request("greeting", "Ada".getBytes(UTF_8))
                             .toCompletableFuture()
                             .thenApply(reply -> UTF_8.decode(reply).toString())

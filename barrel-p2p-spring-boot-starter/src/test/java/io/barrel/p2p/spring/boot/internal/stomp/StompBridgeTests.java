@@ -175,7 +175,9 @@ class StompBridgeTests {
         second.context.getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop();
 
         assertThat(moving.closed).succeedsWithin(LONG_AWAIT_TIMEOUT).matches(CloseStatus.GOING_AWAY::equalsCode);
-        assertThat(new Tab(second, "ben").closed).succeedsWithin(LONG_AWAIT_TIMEOUT).matches(CloseStatus.GOING_AWAY::equalsCode);
+        assertThat(new Tab(second, "ben").closed)
+                .succeedsWithin(LONG_AWAIT_TIMEOUT)
+                .matches(CloseStatus.GOING_AWAY::equalsCode);
         await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.isKnownTo(second.name()));
 
         first.context.getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop();

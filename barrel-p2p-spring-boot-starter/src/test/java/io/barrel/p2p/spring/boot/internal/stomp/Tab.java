@@ -73,7 +73,8 @@ final class Tab extends TextWebSocketHandler implements AutoCloseable {
     }
 
     private String next() throws InterruptedException {
-        return Objects.requireNonNull(bodies.poll(LONG_AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no message arrived");
+        return Objects.requireNonNull(
+                bodies.poll(LONG_AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no message arrived");
     }
 
     @Override

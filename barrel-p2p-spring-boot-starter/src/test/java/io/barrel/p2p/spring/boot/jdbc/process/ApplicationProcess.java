@@ -79,7 +79,9 @@ public final class ApplicationProcess extends ChildProcess {
 
     /** Sends a command and waits for its answer. */
     public String ask(String command) {
-        return send(command).orTimeout(PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        return send(command)
+                .orTimeout(PROCESS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     public String name() {
