@@ -69,8 +69,8 @@ public final class ContributorConfiguration {
         Supplier<SyncDescriptor> sync =
                 () -> SyncDescriptor.of(node.synchronization().status());
         return endpoint -> {
-            endpoint.line("sync", sync::get);
-            endpoint.section("sync", sync::get);
+            endpoint.line("sync", sync);
+            endpoint.section("sync", sync);
         };
     }
 
