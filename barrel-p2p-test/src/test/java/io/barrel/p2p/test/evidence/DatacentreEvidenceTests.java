@@ -35,8 +35,6 @@ class DatacentreEvidenceTests {
             "edges_across",
             "components",
             "clustering_coefficient");
-    private final Plot plot =
-            new Plot("Mean time to hear a broadcast, two datacentres, " + NODES + " nodes", "minutes", "ms").from(0);
 
     private record Broadcast(double mean, double last, int edgesAcross) {}
 
@@ -49,7 +47,6 @@ class DatacentreEvidenceTests {
             near.add(run(Optimize.RTT, seed));
         }
         table.write(directory.resolve("broadcast.csv"));
-        plot.write(directory.resolve("broadcast.png"));
         for (int i = 0; i < SEEDS; i++) {
             assertThat(near.get(i).mean()).isLessThan(random.get(i).mean());
             assertThat(near.get(i).edgesAcross())
@@ -64,16 +61,11 @@ class DatacentreEvidenceTests {
                 .config(HyParViewConfig.DEFAULT.withOptimize(optimize))
                 .latency(Latency.twoDatacentres(1, 40))
                 .joinedThrough(first(), Duration.ofMillis(200));
-        double[] minutes = new double[MINUTES + 1];
-        double[] means = new double[MINUTES + 1];
         Broadcast last = new Broadcast(0, 0, 0);
         for (int minute = 0; minute <= MINUTES; minute++) {
             last = measure(cluster, optimize, seed, minute);
-            minutes[minute] = minute;
-            means[minute] = last.mean();
             cluster.settle(Duration.ofMinutes(1));
         }
-        plot.line(optimize + ", seed " + seed, minutes, means);
         return last;
     }
 

@@ -41,22 +41,17 @@ class HyParViewEvidenceTests {
             "cycles_to_before",
             "reliability_60s",
             "reliability_120s_with_contacts");
-    private final Cost cost = new Cost();
 
     @Test
     void overlaySurvivesTheDeathOfMostOfItsNodes() throws IOException {
-        // Each run has a seed and a thread of its own: that they share the machine changes nothing but the time they
-        // take.
+        // Each run has its own cluster, so running them in parallel changes no result.
         List<Run> runs = IntStream.of(FAILURES)
                 .parallel()
                 .mapToObj(HyParViewEvidenceTests::run)
                 .toList();
-        graph(runs.get(0).stable());
         runs.forEach(this::report);
-        cost.total();
         reliability.write(directory.resolve("reliability.csv"));
         healing.write(directory.resolve("healing.csv"));
-        cost.write(directory.resolve("cost.csv"));
         plot(runs.stream().map(Run::failure).toList());
         assertThat(runs).extracting(Run::failure).allSatisfy(failure -> {
             assertThat(failure.before().worst()).isEqualTo(1);
@@ -64,21 +59,15 @@ class HyParViewEvidenceTests {
         });
     }
 
-    private record Run(
-            int percent, OverlayGraph stable, long inputsUntilStable, double secondsUntilStable, MassFailure failure) {}
+    private record Run(int percent, MassFailure failure) {}
 
     private static Run run(int percent) {
-        double begin = Cost.cpuSeconds();
-        SimCluster cluster = MassFailure.stable(NODES, 1);
-        double seconds = Cost.cpuSeconds() - begin;
-        long inputs = cluster.handled();
-        return new Run(percent, cluster.overlay(), inputs, seconds, new MassFailure(cluster, percent / 100.0));
+        return new Run(percent, new MassFailure(MassFailure.stable(NODES, 1), percent / 100.0));
     }
 
     private void report(Run run) {
         int percent = run.percent();
         MassFailure failure = run.failure();
-        cost.add(percent + " % died", run.inputsUntilStable(), run.secondsUntilStable());
         for (int second : SECONDS) {
             Floods floods = failure.after(second);
             reliability.add(percent, second, floods.reliability(), floods.worst(), floods.meanHops(), floods.maxHops());
@@ -100,35 +89,8 @@ class HyParViewEvidenceTests {
         return seconds < 0 ? -1 : (int) Math.ceil((double) seconds / MassFailure.CYCLE.toSeconds());
     }
 
-    private void graph(OverlayGraph graph) throws IOException {
-        int[] sources = graph.sample(200, new SplittableRandom(1));
-        Floods floods = Floods.through(graph, 200);
-        new Table("measure", "value")
-                .add("nodes", graph.size())
-                .add("components", graph.components().size())
-                .add("clustering_coefficient", graph.clusteringCoefficient())
-                .add("average_shortest_path", graph.averagePath(sources))
-                .add("max_hops_to_delivery", floods.maxHops())
-                .add("reliability", floods.reliability())
-                .write(directory.resolve("graph.csv"));
-        Table inDegrees = new Table("in_degree", "nodes");
-        graph.inDegrees().forEach(inDegrees::add);
-        inDegrees.write(directory.resolve("in-degree.csv"));
-    }
 
     private void plot(List<MassFailure> failures) throws IOException {
-        double[] percents = IntStream.of(FAILURES).asDoubleStream().toArray();
-        Plot plot = new Plot("Reliability of floods, " + NODES + " nodes", "nodes that died at once, %", "reliability")
-                .from(0);
-        for (int second : SECONDS) {
-            plot.line(
-                    second + " s after",
-                    percents,
-                    failures.stream()
-                            .mapToDouble(failure -> failure.after(second).reliability())
-                            .toArray());
-        }
-        plot.write(directory.resolve("reliability.png"));
         Plot course =
                 new Plot("The first seconds, " + NODES + " nodes", "seconds after the failure", "reliability").from(0);
         double[] seconds = IntStream.rangeClosed(0, 20).asDoubleStream().toArray();

@@ -50,7 +50,7 @@ class PlumtreeEvidenceTests {
         Table table = new Table(
                 "senders", "redundancy", "last_hop", "mean_hops", "announcements_per_node", "grafts", "reliability");
         Broadcasts.Outcome first = broadcasts.send(1, APART, number -> 0);
-        add(table, "one, first broadcast of all", first);
+        add(table, "first broadcast", first);
         broadcasts.send(WARM_UP, APART, number -> 0);
         Broadcasts.Outcome one = broadcasts.send(MEASURED, APART, number -> 0);
         add(table, "one", one);
@@ -100,12 +100,6 @@ class PlumtreeEvidenceTests {
                 "redundancy",
                 "last_hop",
                 "after_30s");
-        Plot plot = new Plot(
-                        "Reliability of broadcasts, " + NODES + " nodes", "seconds after the failure", "reliability")
-                .from(0);
-        double[] seconds = IntStream.range(0, AFTER_FAILURE)
-                .mapToDouble(i -> i * APART_AFTER_FAILURE.toMillis() / 1_000.0)
-                .toArray();
         for (Failure failure : failures) {
             Broadcasts.Outcome during = failure.during();
             table.add(
@@ -117,13 +111,8 @@ class PlumtreeEvidenceTests {
                     during.redundancy(),
                     during.lastHop(),
                     failure.after().reliability());
-            plot.line(
-                    failure.percent() + " %",
-                    seconds,
-                    during.each().stream().mapToDouble(Double::doubleValue).toArray());
         }
         table.write(directory.resolve("failures.csv"));
-        plot.write(directory.resolve("failures.png"));
         assertThat(failures)
                 .allSatisfy(failure ->
                         assertThat(failure.after().reliability()).isGreaterThanOrEqualTo(failure.together() - 1e-9));

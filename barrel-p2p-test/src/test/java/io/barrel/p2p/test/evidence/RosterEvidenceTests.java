@@ -44,8 +44,6 @@ class RosterEvidenceTests {
     private static final int NODES = 100;
     private static final double LOSS = 0.01;
     private static final int CRASHES = 20;
-    private static final double[] PERCENTS =
-            IntStream.rangeClosed(1, 100).asDoubleStream().toArray();
 
     /** Offered by every node. */
     private static final String SERVICE = "everywhere";
@@ -165,7 +163,6 @@ class RosterEvidenceTests {
     void deathIsKnownEverywhereInSeconds() throws IOException {
         Table table = new Table(
                 "nodes", "crashes", "suspect_p50_ms", "suspect_p99_ms", "dead_p50_ms", "dead_p99_ms", "dead_most_ms");
-        Plot plot = new Plot("Who knows of a crash", "milliseconds after it", "% of the other nodes").from(0);
         for (int size : SIZES) {
             SimCluster cluster = (size > 1_000 ? acquainted(size) : joined(size)).settle(Duration.ofMinutes(5));
             List<Long> suspected = new ArrayList<>();
@@ -191,11 +188,8 @@ class RosterEvidenceTests {
                     percentile(dead, 50),
                     percentile(dead, 99),
                     percentile(dead, 100));
-            plot.line("SUSPECT, " + size + " nodes", percentiles(suspected), PERCENTS);
-            plot.line("DEAD, " + size + " nodes", percentiles(dead), PERCENTS);
         }
         table.write(directory.resolve("detection.csv"));
-        plot.write(directory.resolve("detection.png"));
     }
 
     @Test
@@ -282,11 +276,6 @@ class RosterEvidenceTests {
                 .sum();
     }
 
-    private static double[] percentiles(List<Long> sorted) {
-        return IntStream.rangeClosed(1, 100)
-                .mapToDouble(percent -> percentile(sorted, percent))
-                .toArray();
-    }
 
     private static long percentile(List<Long> sorted, int percent) {
         return sorted.isEmpty() ? -1 : sorted.get((int) Math.ceil(percent / 100.0 * sorted.size()) - 1);

@@ -27,14 +27,12 @@ class RotationEvidenceTests {
     private final Path directory = EvidenceDirectory.named("rotation");
     private final Table table = new Table(
             "rotate_period", "minutes", "average_shortest_path", "max_hops", "clustering_coefficient", "components");
-    private final Plot plot = new Plot("Average path after " + NODES + " joins, one every 10 ms", "minutes", "hops");
 
     @Test
     void rotatingEdgesMixTheOverlayAfterABurstOfJoins() throws IOException {
         double withoutRotation = run("never", Duration.ofDays(1));
         double rotating = run("5 min", HyParViewConfig.DEFAULT.rotatePeriod());
         table.write(directory.resolve("rotation.csv"));
-        plot.write(directory.resolve("rotation.png"));
         assertThat(rotating).isLessThan(withoutRotation);
     }
 
@@ -43,22 +41,18 @@ class RotationEvidenceTests {
                 .seed(1)
                 .config(HyParViewConfig.DEFAULT.withRotatePeriod(period))
                 .joinedThrough(first());
-        double[] minutes = new double[MINUTES / STEP + 1];
-        double[] paths = new double[minutes.length];
-        for (int i = 0; i < minutes.length; i++) {
-            cluster.settle(Duration.ofMinutes(i == 0 ? 1 : STEP));
+        double averagePath = 0;
+for (int minute = 1; minute <= 1 + MINUTES; minute += STEP) {
+cluster.settle(Duration.ofMinutes(minute == 1 ? 1 : STEP));
             OverlayGraph graph = cluster.overlay();
-            minutes[i] = 1 + STEP * i;
-            paths[i] = graph.averagePath(graph.sample(100, new SplittableRandom(1)));
+            averagePath = graph.averagePath(graph.sample(100, new SplittableRandom(1)));
             table.add(
                     name,
-                    1 + STEP * i,
-                    paths[i],
+                    minute, averagePath,
                     Floods.through(graph, 100).maxHops(),
                     graph.clusteringCoefficient(),
                     graph.components().size());
         }
-        plot.line("rotate-period " + name, minutes, paths);
-        return paths[paths.length - 1];
+        return averagePath;
     }
 }
