@@ -38,8 +38,8 @@ final class ProcessCluster implements AutoCloseable {
     static final List<Explained> STARVED_START = List.of(
             STARVED_HANDSHAKE,
             new Explained(
-                    "Problem not_joined",
-                    "the first report comes after ten seconds, and the contacts share the machine with all who join"));
+                    "Problem not_(joined|synchronized)",
+                    "reported after 10 and 30 seconds, and the contacts share the machine with all who join"));
 
     private final NamespaceNetwork network;
     private final Path data;

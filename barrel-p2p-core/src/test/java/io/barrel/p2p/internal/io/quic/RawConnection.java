@@ -120,6 +120,11 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
         return up.isSuccess();
     }
 
+    /** How many more bidirectional streams the other end allows. */
+    long allowedStreams() {
+        return up.getNow().peerAllowedStreams(QuicStreamType.BIDIRECTIONAL);
+    }
+
     boolean isClosed() {
         return closed;
     }

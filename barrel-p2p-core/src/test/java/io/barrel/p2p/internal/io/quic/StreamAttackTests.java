@@ -89,15 +89,17 @@ class StreamAttackTests {
     void memberThatKeepsOpeningStreamsIsDisconnected() {
         HostileMember member = fixture.member("mallory-opens");
         double before = fixture.count("streams.preamble.dropped");
-        int opened = 0;
+        long opened = 0;
         while (!member.connection.isClosed()) {
-            for (int i = 0; i < BATCH; i++) {
+            // A stream beyond QUIC's limit fails at this end, so the node would never count it.
+            long batch = Math.min(BATCH, member.connection.allowedStreams());
+            for (int i = 0; i < batch; i++) {
                 member.connection.open(QuicStreamType.BIDIRECTIONAL, "x");
             }
-            opened += BATCH;
+            opened += batch;
             double expected = before + opened;
             eventually()
-                    .until(() -> fixture.count("streams.preamble.dropped") >= expected || member.connection.isClosed());
+                    .until(() -> member.connection.isClosed() || (fixture.count("streams.preamble.dropped") >= expected && member.connection.allowedStreams() > 0));
         }
 
         member.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
