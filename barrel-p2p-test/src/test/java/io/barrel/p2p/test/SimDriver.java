@@ -96,23 +96,23 @@ record SimDriver(SimNetwork network, SimLinks links, SimNode node) implements No
     }
 
     @Override
-    public void seekContact() {
+    public void joinThroughSeed() {
         links.seek(node, network.contactsOf(node), 0, false);
     }
 
     @Override
-    public void seekUnknownContact() {
-        links.seekUnknownContact(node, network.contactsOf(node));
+    public void joinThroughUnknownSeed() {
+        links.joinThroughUnknownSeed(node, network.contactsOf(node));
     }
 
     @Override
-    public void tryContacts() {
-        links.tryContacts(node, network.contactsOf(node));
+    public void dialUnknownSeeds() {
+        links.dialUnknownSeeds(node, network.contactsOf(node));
     }
 
     @Override
-    public void findContact(List<Peer> except) {
-        links.findContact(node, network.contactsOf(node), except);
+    public void connectToSeed(List<Peer> except) {
+        links.connectToSeed(node, network.contactsOf(node), except);
     }
 
     @Override

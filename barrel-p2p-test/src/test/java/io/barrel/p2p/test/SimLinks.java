@@ -178,7 +178,7 @@ final class SimLinks {
     }
 
     /** Joins through the first contact that was never reached and is not known. Reports nothing if there is none. */
-    void seekUnknownContact(SimNode node, List<SimNode> choice) {
+    void joinThroughUnknownSeed(SimNode node, List<SimNode> choice) {
         for (SimNode contact : choice) {
             if (!node.knowsContact(contact.id())) {
                 int incarnation = node.incarnation();
@@ -194,7 +194,7 @@ final class SimLinks {
     }
 
     /** Dials all unknown contacts at once, as a real node nearly does, and joins through one that answers. */
-    void tryContacts(SimNode node, List<SimNode> choice) {
+    void dialUnknownSeeds(SimNode node, List<SimNode> choice) {
         NodeMachine machine = node.nodeMachine();
         List<SimNode> unknown = choice.stream()
                 .filter(contact ->
@@ -205,7 +205,7 @@ final class SimLinks {
                         contact.isResponsive() && paths.canConnect(node, contact) && !clocksDiffer(node, contact))
                 .toList();
         if (!answering.isEmpty()) {
-            seekUnknownContact(node, answering);
+            joinThroughUnknownSeed(node, answering);
             return;
         }
         network.after(
@@ -215,7 +215,7 @@ final class SimLinks {
     }
 
     /** Links to a contact that answers, without joining through it. */
-    void findContact(SimNode node, List<SimNode> choice, List<Peer> except) {
+    void connectToSeed(SimNode node, List<SimNode> choice, List<Peer> except) {
         int incarnation = node.incarnation();
         List<SimNode> others = choice.stream()
                 .filter(contact -> !except.contains(contact.peer()))

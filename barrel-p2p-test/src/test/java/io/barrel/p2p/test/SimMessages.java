@@ -73,7 +73,7 @@ record SimMessages(SimNetwork network, SimNode node) implements MessageEffects {
     }
 
     @Override
-    public void divide(OutboundCall batch, ByteBuffer payload) {
+    public void splitBatch(OutboundCall batch, ByteBuffer payload) {
         throw new IllegalStateException("simulated applications send no batches");
     }
 

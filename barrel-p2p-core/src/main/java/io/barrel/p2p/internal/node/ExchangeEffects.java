@@ -77,8 +77,8 @@ final class ExchangeEffects implements Effects<MessageFrame, ExchangeTimer, Exch
         } else if (output instanceof ExchangeOutput.CallFailed failed) {
             casts.release(failed.call());
             node.messages().onCallFailed(failed);
-        } else if (output instanceof ExchangeOutput.Divide divide) {
-            node.messages().divide(divide.run(), divide.payload());
+        } else if (output instanceof ExchangeOutput.SplitBatch split) {
+            node.messages().splitBatch(split.batch(), split.payload());
         } else if (output instanceof ExchangeOutput.DeliverOutOfOrder deliver) {
             node.messages().deliverOutOfOrder(deliver.delivery(), deliver.first());
         } else if (output instanceof ExchangeOutput.Refuse refusal) {

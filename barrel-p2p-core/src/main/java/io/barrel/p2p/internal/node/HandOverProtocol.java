@@ -234,7 +234,7 @@ final class HandOverProtocol {
         } else if (searchUntil == 0) {
             searches++;
             searchUntil = now + CONTACT_TIMEOUT_MILLIS;
-            effects.findContact(List.copyOf(declined.values()));
+            effects.connectToSeed(List.copyOf(declined.values()));
         }
     }
 

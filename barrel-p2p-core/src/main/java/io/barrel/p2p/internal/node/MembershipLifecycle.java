@@ -41,7 +41,7 @@ final class MembershipLifecycle {
     }
 
     /** Searches for a contact if the node has started and has no neighbour. */
-    void seekContact() {
+    void rejoinIfIsolated() {
         if (joined && overlay.membership().activeCount() == 0) {
             overlay.handle(new MembershipInput.Start());
         }

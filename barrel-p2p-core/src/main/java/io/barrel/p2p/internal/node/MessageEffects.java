@@ -21,5 +21,5 @@ public interface MessageEffects {
 
     void onCallFailed(ExchangeOutput.CallFailed failed);
 
-    void divide(OutboundCall batch, ByteBuffer payload);
+    void splitBatch(OutboundCall batch, ByteBuffer payload);
 }

@@ -57,17 +57,17 @@ public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
     /** A neighbour has asked for a broadcast that no longer fits the cache. */
     void onBroadcastEvicted(NodeId peer);
 
-    /** As {@link MembershipOutput.SeekContact}. */
-    void seekContact();
+    /** As {@link MembershipOutput.JoinThroughSeed}. */
+    void joinThroughSeed();
 
-    /** As {@link MembershipOutput.SeekUnknownContact}. */
-    void seekUnknownContact();
+    /** As {@link MembershipOutput.JoinThroughUnknownSeed}. */
+    void joinThroughUnknownSeed();
 
     /** Dials the contacts that are not known members. Leads to a neighbour, or to {@link NodeInput.ContactsTried}. */
-    void tryContacts();
+    void dialUnknownSeeds();
 
     /** Links to any contact but these, without joining through it. Answered by {@link NodeInput.ContactFound}. */
-    void findContact(List<Peer> except);
+    void connectToSeed(List<Peer> except);
 
     /**
      * This node has left, and enough members know it or it has waited long enough: its process may end. Repeated if it

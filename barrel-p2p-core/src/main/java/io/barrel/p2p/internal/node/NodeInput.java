@@ -113,7 +113,7 @@ public sealed interface NodeInput extends ProtocolInput {
      */
     record HandOver(long timeoutMillis) implements NodeInput {}
 
-    /** Answers {@link NodeEffects#findContact}: a contact that is linked now, or null if none answered. */
+    /** Answers {@link NodeEffects#connectToSeed}: a contact that is linked now, or null if none answered. */
     record ContactFound(@Nullable Peer contact) implements NodeInput {}
 
     /** An operator lifted the revocations of a node. */

@@ -229,7 +229,7 @@ public final class NodeMachine {
         if (change != NodeTime.Change.RESUMED) {
             roster.enqueue(new RosterInput.TimerFired(new RosterTimer.OfReplica(spread)));
             // Contacts that refused this node because of its clock may accept it now.
-            steps.add(lifecycle::seekContact);
+            steps.add(lifecycle::rejoinIfIsolated);
         }
     }
 
@@ -283,7 +283,7 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.RevocationLifted lifted) {
             states.enqueue(new StateInput.MemberChanged(lifted.node()), context.now);
         } else if (input instanceof NodeInput.SeekContact) {
-            lifecycle.seekContact();
+            lifecycle.rejoinIfIsolated();
         } else if (input instanceof NodeInput.ProbeEnded ended) {
             roster.enqueue(new RosterInput.ProbeEnded(ended.peer(), ended.reached()));
         } else if (input instanceof NodeInput.CheckClock

@@ -54,10 +54,10 @@ public final class NodeOverlay {
     public static void apply(MembershipOutput output, NodeEffects effects, Consumer<P2pEvent> events) {
         if (output instanceof MembershipOutput.Emit emit) {
             events.accept(emit.event());
-        } else if (output instanceof MembershipOutput.SeekContact) {
-            effects.seekContact();
-        } else if (output instanceof MembershipOutput.SeekUnknownContact) {
-            effects.seekUnknownContact();
+        } else if (output instanceof MembershipOutput.JoinThroughSeed) {
+            effects.joinThroughSeed();
+        } else if (output instanceof MembershipOutput.JoinThroughUnknownSeed) {
+            effects.joinThroughUnknownSeed();
         } else {
             throw new UnhandledCaseException(output);
         }

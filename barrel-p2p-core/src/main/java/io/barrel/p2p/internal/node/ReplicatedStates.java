@@ -421,8 +421,8 @@ final class ReplicatedStates {
             context.effects.storage().saveReplaced(name, replaced.value());
         } else if (output instanceof SyncOutput.Report report) {
             context.effects.storage().onSyncNotice(name, report.notice());
-        } else if (output instanceof SyncOutput.TryContacts) {
-            context.effects.tryContacts();
+        } else if (output instanceof SyncOutput.DialUnknownSeeds) {
+            context.effects.dialUnknownSeeds();
         } else if (output instanceof SyncOutput.HandedOver result) {
             context.steps.add(() -> handedOver.accept(name, result));
         } else {

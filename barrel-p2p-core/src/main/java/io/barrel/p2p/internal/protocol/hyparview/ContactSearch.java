@@ -49,7 +49,7 @@ final class ContactSearch {
         if (!searching) {
             searching = true;
             startedAt = now;
-            context.effects().emit(new MembershipOutput.SeekContact());
+            context.effects().emit(new MembershipOutput.JoinThroughSeed());
         }
     }
 
@@ -88,7 +88,7 @@ final class ContactSearch {
                     MAX_BACKOFF_HEAL_PERIODS * context.config().healPeriod().toMillis();
             unknownContactBackoff = new Backoff(UNKNOWN_CONTACT_BACKOFF_MILLIS, longest).after(unknownContactBackoff);
             nextUnknownContactAt = now + context.jittered(unknownContactBackoff);
-            context.effects().emit(new MembershipOutput.SeekUnknownContact());
+            context.effects().emit(new MembershipOutput.JoinThroughUnknownSeed());
         }
         if (searching || now < nextAt) {
             return;

@@ -61,7 +61,7 @@ public sealed interface MembershipInput {
         }
     }
 
-    /** {@link MembershipOutput.SeekContact} reached no contact. */
+    /** {@link MembershipOutput.JoinThroughSeed} reached no contact. */
     record NoContact() implements MembershipInput {}
 
     /**

@@ -6,13 +6,13 @@ import io.barrel.p2p.event.P2pEvent;
 public sealed interface MembershipOutput {
 
     /** Search for a contact; ends in {@link MembershipInput.ContactReached} or {@link MembershipInput.NoContact}. */
-    record SeekContact() implements MembershipOutput {}
+    record JoinThroughSeed() implements MembershipOutput {}
 
     /**
      * Search for a contact that the machine does not {@link HyParView#knows know}; ends in
      * {@link MembershipInput.ContactReached}, or without an input if there is none.
      */
-    record SeekUnknownContact() implements MembershipOutput {}
+    record JoinThroughUnknownSeed() implements MembershipOutput {}
 
     /**
      * Publish an event. The views have changed already.

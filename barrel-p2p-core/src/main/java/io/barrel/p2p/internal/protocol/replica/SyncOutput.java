@@ -9,7 +9,7 @@ import java.util.Set;
 public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
 
     /** Dial the contacts not known to be members. Leads to a neighbour, or to {@link SyncInput.ContactsTried}. */
-    record TryContacts() implements SyncOutput {}
+    record DialUnknownSeeds() implements SyncOutput {}
 
     /** Answer with {@link SyncInput.DiskFlushed} when all changes until now are on disk: a peer hands over. */
     record AwaitDisk(NodeId peer, long session) implements SyncOutput {}

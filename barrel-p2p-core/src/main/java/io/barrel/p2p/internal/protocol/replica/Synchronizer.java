@@ -101,7 +101,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private long now;
     private long progressAt;
     private long neighbourAt;
-    private long tryContactsAt;
+    private long dialSeedsAt;
     private long contactsTriedAt;
     private long confirmAt = Long.MIN_VALUE;
     private long resumedAt;
@@ -200,7 +200,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         left = false;
         search = first ? Search.PENDING : search.withoutRefusal();
         neighbourAt = now;
-        tryContactsAt = now;
+        dialSeedsAt = now;
         if (first) {
             fallBehind();
         }
@@ -297,9 +297,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 responseTimeout *= 2;
             }
             neighbours.names().forEach(neighbour -> antiEntropy.startOrEnqueue(neighbour, now));
-            if (!state.isComplete() && !search.isOver() && areNeighboursExhausted() && now >= tryContactsAt) {
-                tryContactsAt = now + CONTACT_RETRY_MILLIS;
-                effects.emit(new SyncOutput.TryContacts());
+            if (!state.isComplete() && !search.isOver() && areNeighboursExhausted() && now >= dialSeedsAt) {
+                dialSeedsAt = now + CONTACT_RETRY_MILLIS;
+                effects.emit(new SyncOutput.DialUnknownSeeds());
             }
         }
     }

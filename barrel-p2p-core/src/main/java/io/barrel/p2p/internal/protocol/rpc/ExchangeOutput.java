@@ -50,7 +50,7 @@ public sealed interface ExchangeOutput {
     }
 
     /** The messages of a {@link Batch} must be submitted one by one: it cannot be sent whole. Its call has ended. */
-    record Divide(OutboundCall run, ByteBuffer payload) implements ExchangeOutput {}
+    record SplitBatch(OutboundCall batch, ByteBuffer payload) implements ExchangeOutput {}
 
     /** A node violates the protocol: its link must not be used any more. */
     record Violated(NodeId peer, String detail) implements ExchangeOutput {}

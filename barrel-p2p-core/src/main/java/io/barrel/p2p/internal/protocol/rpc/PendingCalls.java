@@ -51,7 +51,7 @@ final class PendingCalls {
     /** Ends a batch that cannot be sent as a whole; its messages are submitted one by one. */
     void splitBatch(OutboundCall batch, ByteBuffer payload) {
         if (batch.markDone()) {
-            context.emit(new ExchangeOutput.Divide(batch, payload));
+            context.emit(new ExchangeOutput.SplitBatch(batch, payload));
         }
     }
 

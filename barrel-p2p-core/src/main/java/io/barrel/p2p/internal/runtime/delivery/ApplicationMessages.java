@@ -199,7 +199,7 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
     }
 
     @Override
-    public void divide(OutboundCall batch, ByteBuffer payload) {
+    public void splitBatch(OutboundCall batch, ByteBuffer payload) {
         ((OneWayBatch.BatchCall) batch).split(payload);
     }
 

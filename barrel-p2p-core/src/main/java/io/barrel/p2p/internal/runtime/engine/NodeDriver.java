@@ -552,22 +552,22 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     @Override
-    public void seekContact() {
+    public void joinThroughSeed() {
         contacts.seek();
     }
 
     @Override
-    public void seekUnknownContact() {
+    public void joinThroughUnknownSeed() {
         contacts.seekUnknownContact(false);
     }
 
     @Override
-    public void tryContacts() {
+    public void dialUnknownSeeds() {
         contacts.seekUnknownContact(true);
     }
 
     @Override
-    public void findContact(List<Peer> except) {
+    public void connectToSeed(List<Peer> except) {
         contacts.reach(except, contact -> feed(new NodeInput.ContactFound(contact)));
     }
 

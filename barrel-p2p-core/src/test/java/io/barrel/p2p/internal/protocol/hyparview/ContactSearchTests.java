@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 class ContactSearchTests {
 
     private static final MembershipInput NOBODY = new MembershipInput.NoContact();
-    private static final Object SEEK = new MembershipOutput.SeekContact();
-    private static final Object SEEK_UNKNOWN_CONTACT = new MembershipOutput.SeekUnknownContact();
+    private static final Object SEEK = new MembershipOutput.JoinThroughSeed();
+    private static final Object SEEK_UNKNOWN_CONTACT = new MembershipOutput.JoinThroughUnknownSeed();
 
     private final HyParViewFixture machine = HyParViewFixture.started();
 

@@ -34,7 +34,7 @@ class HyParViewTests {
 
     @Test
     void startSeeksAContactAndNoContactIsSoughtAgainAfterAPause() {
-        assertThat(machine.outputs).contains(new MembershipOutput.SeekContact());
+        assertThat(machine.outputs).contains(new MembershipOutput.JoinThroughSeed());
         machine.handle(new MembershipInput.NoContact());
         assertThat(machine.outputs)
                 .singleElement(as(type(RecordingEffects.Schedule.class)))
@@ -42,7 +42,7 @@ class HyParViewTests {
                 .isEqualTo(new MembershipTimer.Maintain());
         machine.now += 1_300;
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Maintain()));
-        assertThat(machine.outputs).contains(new MembershipOutput.SeekContact());
+        assertThat(machine.outputs).contains(new MembershipOutput.JoinThroughSeed());
     }
 
     @Test
@@ -101,7 +101,7 @@ class HyParViewTests {
         machine.receive("a", new NeighborReply(edge, false)).receive("a", new Disconnect(edge, Reason.LEAVING));
         machine.now += 3_000;
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Maintain()));
-        assertThat(machine.outputs).contains(new MembershipOutput.SeekContact());
+        assertThat(machine.outputs).contains(new MembershipOutput.JoinThroughSeed());
     }
 
     @Test

@@ -193,7 +193,7 @@ final class ReplicaNet {
                 });
             } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
-            } else if (output instanceof SyncOutput.TryContacts) {
+            } else if (output instanceof SyncOutput.DialUnknownSeeds) {
                 later(now + 1, () -> handle(new SyncInput.ContactsTried(ContactSearchResult.UNANSWERED)));
             } else if (output instanceof SyncOutput.AwaitDisk request) {
                 later(now + 1, () -> handle(new SyncInput.DiskFlushed(request, true)));

@@ -123,7 +123,7 @@ class SynchronizationTests {
         net.link(a, b);
 
         entriesWhenSynchronized(a);
-        assertThat(a.outputs).hasAtLeastOneElementOfType(SyncOutput.TryContacts.class);
+        assertThat(a.outputs).hasAtLeastOneElementOfType(SyncOutput.DialUnknownSeeds.class);
     }
 
     @Test

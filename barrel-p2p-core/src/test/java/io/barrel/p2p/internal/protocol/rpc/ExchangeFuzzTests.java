@@ -201,8 +201,8 @@ class ExchangeFuzzTests implements ExchangePorts {
                 assertThat(ended.add(completed.call())).as("ended once").isTrue();
             } else if (output instanceof ExchangeOutput.CallFailed failed) {
                 assertThat(ended.add(failed.call())).as("ended once").isTrue();
-            } else if (output instanceof ExchangeOutput.Divide divide) {
-                assertThat(ended.add(divide.run())).as("ended once").isTrue();
+            } else if (output instanceof ExchangeOutput.SplitBatch split) {
+                assertThat(ended.add(split.batch())).as("ended once").isTrue();
             }
         }
     }

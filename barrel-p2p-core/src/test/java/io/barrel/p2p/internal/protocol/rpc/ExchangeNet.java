@@ -139,10 +139,10 @@ final class ExchangeNet {
             }
         }
 
-        private void divide(ExchangeOutput.Divide divide, List<OutboundCall> parts) {
-            for (ByteBuffer next = Batch.next(divide.payload()); next != null; next = Batch.next(divide.payload())) {
+        private void splitBatch(ExchangeOutput.SplitBatch split, List<OutboundCall> parts) {
+            for (ByteBuffer next = Batch.next(split.payload()); next != null; next = Batch.next(split.payload())) {
                 OutboundCall call = new OutboundCall(
-                        divide.run().to(), divide.run().address(), next, Map.of(), false, 10_000, null);
+                        split.batch().to(), split.batch().address(), next, Map.of(), false, 10_000, null);
                 parts.add(call);
                 handle(new ExchangeInput.Submit(call));
             }
@@ -238,10 +238,10 @@ final class ExchangeNet {
                 end(completed.call(), "ok " + text(completed.reply()));
             } else if (output instanceof ExchangeOutput.CallFailed failed) {
                 end(failed.call(), failed.failure().toString());
-            } else if (output instanceof ExchangeOutput.Divide divide) {
+            } else if (output instanceof ExchangeOutput.SplitBatch split) {
                 List<OutboundCall> parts = new ArrayList<>();
-                divided.put(divide.run(), parts);
-                divisions.add(() -> divide(divide, parts));
+                divided.put(split.batch(), parts);
+                divisions.add(() -> splitBatch(split, parts));
             }
         }
 

@@ -134,7 +134,7 @@ class ApplicationMessagesTests {
     @Test
     void splitBatchKeepsItsFutures() {
         List<CompletableFuture<ByteBuffer>> sent = burst(3);
-        messages.divide(calls.remove(0), TestBatches.of(Collections.nCopies(3, new byte[1])));
+        messages.splitBatch(calls.remove(0), TestBatches.of(Collections.nCopies(3, new byte[1])));
         assertThat(calls).extracting(OutboundCall::messageCount).containsExactly(1, 1, 1);
 
         messages.onCompleted(calls.get(1), ByteBuffer.allocate(0));
