@@ -26,10 +26,10 @@ class FuzzTargetTests {
         assertThat(TARGETS).containsAll(expected(decoders));
     }
 
-    /** A machine takes inputs by {@code handle}; {@code LwwMap} passes those of its replica on to it. */
+    /** A machine has {@code handle} or {@code onTimer}. {@code LwwMap} and {@code RelayManager} wrap another. */
     @Test
     void everyStateMachineHasATarget() {
-        List<Class<?>> machines = classes(name -> !name.matches(".+(Tests|\\.LwwMap)|.+\\$.+")).stream()
+        List<Class<?>> machines = classes(name -> !name.matches(".+(Tests|\\.LwwMap|\\.RelayManager)|.+\\$.+")).stream()
                 .filter(type -> Modifier.isFinal(type.getModifiers()))
                 .filter(type -> Arrays.stream(type.getMethods()).anyMatch(FuzzTargetTests::takesInputs))
                 .toList();
@@ -39,9 +39,9 @@ class FuzzTargetTests {
 
     private static boolean takesInputs(Method method) {
         Class<?>[] parameters = method.getParameterTypes();
-        return method.getName().equals("handle")
-                && parameters.length == 2
-                && parameters[0].getSimpleName().endsWith("Input");
+        return method.getName().matches("handle|onTimer")
+                && parameters.length > 0
+                && parameters[0].getSimpleName().matches(".*(Input|Timer)");
     }
 
     private static List<Class<?>> classes(Predicate<String> names) {

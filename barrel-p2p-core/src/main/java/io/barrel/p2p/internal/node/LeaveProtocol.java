@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
@@ -118,7 +117,7 @@ final class LeaveProtocol {
         recipients.addAll(neighbours);
         neighbours.forEach(neighbour -> sendProbe(neighbour, true, now));
         schedule();
-        proceed(now);
+        proceed();
     }
 
     /** Leaving was requested again. */
@@ -148,37 +147,37 @@ final class LeaveProtocol {
             confirmations++;
             neighbourStays |= probe.toNeighbour();
             if (confirmations <= REQUIRED_CONFIRMATIONS) {
-                gossip.handle(new GossipInput.HandOver(peer, NodeRoster.ROSTER, false), now);
+                gossip.handOver(peer, NodeRoster.ROSTER, false, now);
             }
         }
-        proceed(now);
+        proceed();
     }
 
     /** A link is up, or was replaced. */
     void onLinked(NodeId peer, @Nullable Route over, long now) {
         if (over != null) {
             // The nodes in between may leave as well.
-            onLost(peer, now);
+            onLost(peer);
             return;
         }
         if (dialled.remove(peer)) {
             recipients.add(peer);
-            gossip.handle(new GossipInput.HandOver(peer, NodeRoster.ROSTER, true), now);
+            gossip.handOver(peer, NodeRoster.ROSTER, true, now);
             sendProbe(peer, false, now);
         }
     }
 
     /** A link has ended, or a dial has failed. */
-    void onLost(NodeId peer, long now) {
+    void onLost(NodeId peer) {
         dialled.remove(peer);
         pending.remove(peer);
-        removeRecipient(peer, now);
-        proceed(now);
+        removeRecipient(peer);
+        proceed();
     }
 
-    private void removeRecipient(NodeId peer, long now) {
+    private void removeRecipient(NodeId peer) {
         if (recipients.remove(peer)) {
-            gossip.handle(new GossipInput.NeighbourDown(peer), now);
+            gossip.onNeighbourDown(peer);
         }
     }
 
@@ -189,10 +188,10 @@ final class LeaveProtocol {
         long elapsed = now - leftAt;
         boolean confirmed = pending.isEmpty() && confirmations > 0;
         if (elapsed >= (confirmed ? CONFIRMED_TIMEOUT_MILLIS : timeout())) {
-            release(now);
+            release();
         }
         if (elapsed >= MAX_DURATION_MILLIS) {
-            end(now);
+            end();
             return;
         }
         if (confirmations < REQUIRED_CONFIRMATIONS && (pending.isEmpty() || elapsed >= NEIGHBOUR_TIMEOUT_MILLIS)) {
@@ -221,9 +220,9 @@ final class LeaveProtocol {
     /**
      * Ends if enough members have confirmed, or if there are no others. Must also be called when the roster changes.
      */
-    void proceed(long now) {
+    void proceed() {
         if (active && pending.isEmpty() && (confirmations >= REQUIRED_CONFIRMATIONS || isAlone())) {
-            end(now);
+            end();
         }
     }
 
@@ -232,29 +231,29 @@ final class LeaveProtocol {
         return dialled.isEmpty() && roster.randomAlive(1, tried::contains).isEmpty();
     }
 
-    private void release(long now) {
+    private void release() {
         if (!released) {
             released = true;
             // A response shows that a neighbour has received what was sent before the probe.
             if (pending.values().stream().anyMatch(PendingProbe::toNeighbour)
                     || (confirmations > 0 && !neighbourStays)) {
-                gossip.handle(new GossipInput.LeaveUnconfirmed(), now);
+                gossip.onLeaveUnconfirmed();
             }
             effects.onLeaveCompleted();
         }
     }
 
     /** Notifies no more members, because enough have confirmed or because the node joins again. */
-    void end(long now) {
+    void end() {
         if (!active) {
             return;
         }
         active = false;
-        List.copyOf(recipients).forEach(peer -> removeRecipient(peer, now));
+        List.copyOf(recipients).forEach(this::removeRecipient);
         tried.clear();
         dialled.clear();
         pending.clear();
         effects.cancel(new NodeTimer.Leave());
-        release(now);
+        release();
     }
 }

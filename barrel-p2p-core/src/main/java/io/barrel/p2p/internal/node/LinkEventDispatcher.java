@@ -4,7 +4,7 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.swim.RosterInput;
 import io.barrel.p2p.wire.NodeId;
@@ -21,7 +21,7 @@ final class LinkEventDispatcher {
 
     private final MachineContext context;
     private final NodeOverlay overlay;
-    private final NodeGossip gossip;
+    private final Plumtree gossip;
     private final NodeRoster roster;
     private final ReplicatedStates states;
     private final NodeExchange exchange;
@@ -36,7 +36,7 @@ final class LinkEventDispatcher {
     LinkEventDispatcher(
             MachineContext context,
             NodeOverlay overlay,
-            NodeGossip gossip,
+            Plumtree gossip,
             NodeRoster roster,
             ReplicatedStates states,
             NodeExchange exchange) {
@@ -64,7 +64,7 @@ final class LinkEventDispatcher {
     void onRelinked(NodeInput.Relinked relinked) {
         overlay.handle(new MembershipInput.Relinked(relinked.peer()));
         if (relinked.lost()) {
-            gossip.handle(new GossipInput.LinkReplaced(relinked.peer()));
+            gossip.onLinkReplaced(relinked.peer(), context.now);
         }
         roster.enqueue(new RosterInput.Linked(relinked.peer(), relinked.incarnation()));
         announceIfAwaited(relinked.peer());
@@ -95,7 +95,7 @@ final class LinkEventDispatcher {
 
     /** The overlay has a new neighbour. */
     void onNeighbourUp(PeerUp up) {
-        context.steps.add(() -> gossip.handle(new GossipInput.NeighbourUp(up.node())));
+        context.steps.add(() -> gossip.onNeighbourUp(up.node(), context.now));
         roster.enqueue(new RosterInput.NeighbourUp(up.node()));
         if (context.ports.links().isLinked(up.node())) {
             states.enqueue(new ReplicaInput.NeighbourUp(up.node()), context.now);
@@ -112,7 +112,7 @@ final class LinkEventDispatcher {
         if (reason != DownReason.SHUTDOWN) {
             // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
             // ends.
-            context.steps.add(() -> gossip.handle(new GossipInput.NeighbourDown(down.node())));
+            context.steps.add(() -> gossip.onNeighbourDown(down.node()));
         }
         roster.enqueue(new RosterInput.NeighbourDown(down.node(), reason, cause != null && cause.portClosed()));
         states.enqueue(new ReplicaInput.NeighbourDown(down.node()), context.now);

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.swim.RosterInput;
@@ -66,7 +65,7 @@ final class MembershipLifecycle {
         }
         if (begins && !joined) {
             joined = true;
-            leaveProtocol.end(context.now);
+            leaveProtocol.end();
             gossip.begin();
             roster.enqueue(new RosterInput.Start());
             states.sync(new SyncInput.Started(), context.now);
@@ -89,7 +88,7 @@ final class MembershipLifecycle {
         joined = false;
         handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
         states.sync(new SyncInput.Left(), context.now);
-        gossip.handle(new GossipInput.Leaving());
+        gossip.tree().onLeaving(context.now);
         states.enqueue(new StateInput.Leaving(), context.now);
     }
 

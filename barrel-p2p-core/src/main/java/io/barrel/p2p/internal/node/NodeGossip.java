@@ -9,13 +9,13 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -63,21 +63,17 @@ final class NodeGossip {
         origins.begin(context.now);
     }
 
-    void handle(GossipInput input) {
-        gossip.handle(input, context.now);
-    }
-
     void onMemberEvent(NodeEvent event) {
         if (event instanceof MemberUp up) {
-            handle(new GossipInput.MemberUp(up.node()));
+            gossip.onMemberUp(up.node(), context.now);
         } else if (event instanceof MemberDown down) {
-            handle(new GossipInput.MemberDown(down.node()));
+            gossip.onMemberDown(down.node());
         }
     }
 
     /** Publishes a broadcast, after the current step. */
     void publish(String topic, ByteBuffer payload) {
-        context.steps.add(() -> gossip.handle(new GossipInput.Publish(topic, payload), context.now));
+        context.steps.add(() -> gossip.publish(topic, payload, Map.of(), context.now));
     }
 
     void onReceived(NodeId from, GossipFrame frame) {
@@ -93,7 +89,7 @@ final class NodeGossip {
         if (message instanceof GossipMessage.Push push) {
             origins.receive(from, push, context.now);
         } else {
-            gossip.handle(new GossipInput.Received(from, message), context.now);
+            gossip.onReceived(from, message, context.now);
         }
     }
 

@@ -18,7 +18,6 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.relay.RelayMessage;
@@ -107,7 +106,7 @@ public final class NodeMachine {
         this.handOver = new HandOverProtocol(self, states, ports.links(), effects);
         this.lifecycle = new MembershipLifecycle(context, overlay, gossip, roster, states, leaveProtocol, handOver);
         this.exchange = new NodeExchange(context, time, roster.roster().view(), overlay.membership()::activeOrPending);
-        this.links = new LinkEventDispatcher(context, overlay, gossip, roster, states, exchange);
+        this.links = new LinkEventDispatcher(context, overlay, gossip.tree(), roster, states, exchange);
     }
 
     /** The overlay; not to be changed. */
@@ -243,7 +242,7 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.OfMembership membershipInput) {
             lifecycle.handle(membershipInput.input());
         } else if (input instanceof NodeInput.Publish publish) {
-            gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
+            gossip.tree().publish(publish.topic(), publish.payload(), publish.context(), context.now);
         } else if (input instanceof NodeInput.Forward forward) {
             gossip.onReceived(forward.from(), new GossipFrame(GossipFrame.NO_EDGE, forward.push()));
         } else if (input instanceof NodeInput.Linked linked) {
@@ -254,11 +253,11 @@ public final class NodeMachine {
             leaveProtocol.onLinked(relinked.peer(), relinked.over(), context.now);
             links.onRelinked(relinked);
         } else if (input instanceof NodeInput.Unlinked unlinked) {
-            leaveProtocol.onLost(unlinked.peer(), context.now);
+            leaveProtocol.onLost(unlinked.peer());
             links.onUnlinked(unlinked);
             handOver.onUnlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, context.now);
         } else if (input instanceof NodeInput.ConnectFailed failed) {
-            leaveProtocol.onLost(failed.peer(), context.now);
+            leaveProtocol.onLost(failed.peer());
             links.onConnectFailed(failed);
             handOver.onConnectFailed(failed.peer(), context.now);
         } else if (input instanceof NodeInput.Relay relay) {
@@ -299,7 +298,7 @@ public final class NodeMachine {
         if (timer instanceof MembershipTimer membershipTimer) {
             overlay.handle(new MembershipInput.TimerFired(membershipTimer));
         } else if (timer instanceof GossipTimer gossipTimer) {
-            gossip.handle(new GossipInput.TimerFired(gossipTimer));
+            gossip.tree().onTimer(gossipTimer, context.now);
         } else if (timer instanceof ExchangeTimer exchangeTimer) {
             exchange.handle(new ExchangeInput.TimerFired(exchangeTimer));
         } else if (timer instanceof RosterTimer rosterTimer) {
@@ -433,7 +432,7 @@ public final class NodeMachine {
         gossip.onMemberEvent(event);
         if (event instanceof MemberDown down && down.left()) {
             overlay.enqueue(new MembershipInput.Left(down.node()));
-            steps.add(() -> leaveProtocol.proceed(context.now));
+            steps.add(leaveProtocol::proceed);
         } else if (event instanceof MemberDown down) {
             steps.add(() -> exchange.onMemberDead(down.node()));
         } else if (event instanceof MemberUp up) {

@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.node;
 
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
@@ -48,12 +47,12 @@ final class OriginValidator {
     void receive(NodeId from, Push push, long now) {
         Refusal refusal = refusal(from, push, now);
         if (refusal == null) {
-            gossip.handle(new GossipInput.Received(from, push), now);
+            gossip.onReceived(from, push, now);
             return;
         }
         refusals.accept(new RefusedUpdate(from, "a broadcast in the name of " + push.origin(), refusal));
         if (refusal == Refusal.ECHO) {
-            gossip.handle(new GossipInput.Echo(push.id()), now);
+            gossip.onEcho(push.id(), now);
         }
     }
 

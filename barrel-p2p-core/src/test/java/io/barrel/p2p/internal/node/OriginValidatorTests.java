@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
-import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
@@ -82,12 +81,12 @@ class OriginValidatorTests {
         origins.begin(BEGIN);
         MessageId id = push(SELF, 1).id();
         GossipMessage.IHave have = new GossipMessage.IHave(List.of(new GossipMessage.Announcement(id, 1)));
-        gossip.handle(new GossipInput.NeighbourUp(PEER), BEGIN);
-        gossip.handle(new GossipInput.Received(PEER, have), BEGIN);
+        gossip.onNeighbourUp(PEER, BEGIN);
+        gossip.onReceived(PEER, have, BEGIN);
         assertThat(gossip.status().missing()).isOne();
 
         receive(PEER, SELF, 1, BEGIN);
-        gossip.handle(new GossipInput.Received(PEER, have), BEGIN);
+        gossip.onReceived(PEER, have, BEGIN);
 
         assertThat(gossip.status().missing()).isZero();
         assertThat(gossip.hasSeen(id)).isTrue();
@@ -114,9 +113,9 @@ class OriginValidatorTests {
     @Test
     void copyOfABroadcastOfThisIncarnationIsNeitherEchoNorForged() {
         origins.begin(BEGIN);
-        gossip.handle(new GossipInput.Publish("news", ByteBuffer.allocate(1)), BEGIN);
-        gossip.handle(new GossipInput.NeighbourUp(PEER), BEGIN);
-        gossip.handle(new GossipInput.TimerFired(new GossipTimer.Flush()), BEGIN);
+        gossip.publish("news", ByteBuffer.allocate(1), Map.of(), BEGIN);
+        gossip.onNeighbourUp(PEER, BEGIN);
+        gossip.onTimer(new GossipTimer.Flush(), BEGIN);
         MessageId id = gossiped.stream()
                 .filter(RecordingEffects.Send.class::isInstance)
                 .map(output -> ((RecordingEffects.Send) output).message())

@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The broadcast machine of one node: Plumtree (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007).
  * Broadcasts are sent in full over the eager edges, which become a tree, and announced over the lazy ones, which repair
- * it. It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
- * done to the consumer given at construction, before it returns.
+ * it. It does no I/O and has no thread or clock: its methods take the time in milliseconds of a monotonic clock, and
+ * call the effects before they return.
  *
  * <p>A broadcast is delivered at most once while {@link SeenIds} remembers it. At rest nothing is sent and, once the
  * last one is forgotten, no timer is set. The same inputs and the same random numbers give the same outputs.
  *
- * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call it.
  */
 public final class Plumtree {
 
@@ -99,57 +100,63 @@ public final class Plumtree {
     }
 
     /**
-     * Handles an event.
-     *
-     * @param input the event
-     * @param now when, in milliseconds of a clock that never goes back
+     * This node will leave soon. From now on it sends its broadcasts in full to every neighbour, because it could not
+     * answer a node that asks for an announced one.
      */
-    public void handle(GossipInput input, long now) {
-        if (input instanceof GossipInput.Received received) {
-            onReceived(received.from(), received.message(), now);
-        } else if (input instanceof GossipInput.Publish publish) {
-            publish(publish, now);
-        } else if (input instanceof GossipInput.Leaving) {
-            leftAt = now;
-            left = true;
-            tree.makeAllEager();
-            forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
-        } else if (input instanceof GossipInput.LeaveUnconfirmed) {
-            forward(cache.published(leftAt - REANNOUNCE_MILLIS, leftAt, true));
-        } else if (input instanceof GossipInput.HandOver handOver) {
-            handOver(handOver.peer(), handOver.topic(), handOver.local(), now);
-        } else if (input instanceof GossipInput.Echo echo) {
-            onEcho(echo.id(), now);
-        } else if (input instanceof GossipInput.NeighbourUp up) {
-            mesh.invalidate();
-            left = false;
-            if (tree.add(up.peer())) {
-                reannounce(up.peer(), now);
-            }
-        } else if (input instanceof GossipInput.NeighbourDown down) {
-            mesh.invalidate();
-            tree.remove(down.peer());
-            announcements.removePeer(down.peer());
-            missing.removePeer(down.peer());
-        } else if (input instanceof GossipInput.LinkReplaced replaced) {
-            mesh.invalidate();
-            if (tree.contains(replaced.peer())) {
-                reannounce(replaced.peer(), now);
-            }
-        } else if (input instanceof GossipInput.MemberUp up) {
-            mesh.invalidate();
-            memberSince.put(up.node(), now);
-        } else if (input instanceof GossipInput.MemberDown down) {
-            mesh.invalidate();
-            memberSince.remove(down.node());
-        } else if (input instanceof GossipInput.TimerFired fired) {
-            onTimer(fired.timer(), now);
-        } else {
-            throw new UnhandledCaseException(input);
+    public void onLeaving(long now) {
+        leftAt = now;
+        left = true;
+        tree.makeAllEager();
+        forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
+    }
+
+    /** This node has left, and its neighbours have not confirmed that they pass its last broadcasts on. */
+    public void onLeaveUnconfirmed() {
+        forward(cache.published(leftAt - REANNOUNCE_MILLIS, leftAt, true));
+    }
+
+    /** A peer entered the active view. */
+    public void onNeighbourUp(NodeId peer, long now) {
+        mesh.invalidate();
+        left = false;
+        if (tree.add(peer)) {
+            reannounce(peer, now);
         }
     }
 
-    private void onReceived(NodeId from, GossipMessage message, long now) {
+    /** A peer left the active view. */
+    public void onNeighbourDown(NodeId peer) {
+        mesh.invalidate();
+        tree.remove(peer);
+        announcements.removePeer(peer);
+        missing.removePeer(peer);
+    }
+
+    /** The link to a neighbour was lost and dialled again: messages in flight may be lost. */
+    public void onLinkReplaced(NodeId peer, long now) {
+        mesh.invalidate();
+        if (tree.contains(peer)) {
+            reannounce(peer, now);
+        }
+    }
+
+    /** A node has become a member, or has restarted. */
+    public void onMemberUp(NodeId node, long now) {
+        mesh.invalidate();
+        memberSince.put(node, now);
+    }
+
+    /** A member has left or died. */
+    public void onMemberDown(NodeId node) {
+        mesh.invalidate();
+        memberSince.remove(node);
+    }
+
+    /**
+     * A message of a peer. If the peer is not a neighbour, a {@link Push} is delivered and forwarded and an
+     * announcement is noted, but the tree does not change.
+     */
+    public void onReceived(NodeId from, GossipMessage message, long now) {
         if (message instanceof Push push) {
             onPush(from, push, now);
         } else if (message instanceof IHave have) {
@@ -163,7 +170,8 @@ public final class Plumtree {
         }
     }
 
-    private void publish(GossipInput.Publish publish, long now) {
+    /** This node publishes a broadcast. The payload belongs to the machine from now on. */
+    public void publish(String topic, ByteBuffer payload, Map<String, String> context, long now) {
         long digest = left ? 0 : mesh.digestToPublish();
         if (digest == 0 && !tree.hasEager()) {
             // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
@@ -174,7 +182,7 @@ public final class Plumtree {
             pruneArbiter.mayPrune(self, now);
         }
         MessageId id = new MessageId(random.nextLong(), random.nextLong());
-        Push push = new Push(id, publish.topic(), self, 0, publish.payload(), publish.context(), digest);
+        Push push = new Push(id, topic, self, 0, payload, context, digest);
         deliverAndForward(push, null, now);
         if (left && !push.topic().startsWith(Gossip.RESERVED_PREFIX)) {
             forward(List.of(push));
@@ -206,8 +214,8 @@ public final class Plumtree {
         deliverAndForward(push.after(round), from, now);
     }
 
-    /** The broadcast is not asked for again when others announce it, and is neither delivered nor passed on. */
-    private void onEcho(MessageId id, long now) {
+    /** A peer sent what this node published before it restarted: it is not requested, delivered or forwarded. */
+    public void onEcho(MessageId id, long now) {
         seen.add(id, now);
         missing.resolve(id);
         sweepLater();
@@ -307,7 +315,8 @@ public final class Plumtree {
         }
     }
 
-    private void onTimer(GossipTimer timer, long now) {
+    /** A timer fired. */
+    public void onTimer(GossipTimer timer, long now) {
         if (timer instanceof GossipTimer.Flush) {
             announcements.flush();
         } else if (timer instanceof GossipTimer.Missing missingTimer) {
@@ -343,7 +352,13 @@ public final class Plumtree {
                 .forEach(push -> announcements.add(peer, new Announcement(push.id(), push.round())));
     }
 
-    private void handOver(NodeId peer, String topic, boolean local, long now) {
+    /**
+     * This node leaves, and sends the recent broadcasts of a topic in full to a peer, because nodes cannot ask for them
+     * later. The peer need not be a neighbour; from now on it is treated as one.
+     *
+     * @param local true for broadcasts that this node published, false for those of others
+     */
+    public void handOver(NodeId peer, String topic, boolean local, long now) {
         tree.add(peer);
         mesh.invalidate();
         tree.makeEager(peer);

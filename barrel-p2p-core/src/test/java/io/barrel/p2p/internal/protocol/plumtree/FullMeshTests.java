@@ -16,7 +16,7 @@ class FullMeshTests {
 
     private static PlumtreeFixture meshOf(String... others) {
         PlumtreeFixture machine = PlumtreeFixture.with(others);
-        Stream.of(others).forEach(name -> machine.handle(new GossipInput.MemberUp(node(name))));
+        Stream.of(others).forEach(name -> machine.handle(tree -> tree.onMemberUp(node(name), machine.now)));
         return machine;
     }
 
@@ -38,9 +38,9 @@ class FullMeshTests {
     @Test
     void treeIsUsedWhileAMemberIsNoNeighbour() {
         PlumtreeFixture machine = meshOf("a", "b").receive("b", new Prune()).publish("x");
-        machine.handle(new GossipInput.MemberUp(node("c")));
+        machine.handle(tree -> tree.onMemberUp(node("c"), machine.now));
         assertThat(machine.publish("y").receivers(Push.class)).containsExactly("a");
-        machine.handle(new GossipInput.MemberDown(node("c")));
+        machine.handle(tree -> tree.onMemberDown(node("c")));
         assertThat(machine.publish("z").receivers(Push.class)).containsExactly("a", "b");
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A Plumtree machine under test: its inputs, its outputs for the last input, and which timers it has set. */
@@ -86,26 +87,26 @@ public final class PlumtreeFixture {
         }
     }
 
-    PlumtreeFixture handle(GossipInput input) {
+    PlumtreeFixture handle(Consumer<Plumtree> input) {
         outputs.clear();
-        plumtree.handle(input, now);
+        input.accept(plumtree);
         return this;
     }
 
     PlumtreeFixture up(String peer) {
-        return handle(new GossipInput.NeighbourUp(node(peer)));
+        return handle(tree -> tree.onNeighbourUp(node(peer), now));
     }
 
     PlumtreeFixture down(String peer) {
-        return handle(new GossipInput.NeighbourDown(node(peer)));
+        return handle(tree -> tree.onNeighbourDown(node(peer)));
     }
 
     PlumtreeFixture receive(String from, GossipMessage message) {
-        return handle(new GossipInput.Received(node(from), message));
+        return handle(tree -> tree.onReceived(node(from), message, now));
     }
 
     PlumtreeFixture publish(String text) {
-        return handle(new GossipInput.Publish("topic", bytes(text)));
+        return handle(tree -> tree.publish("topic", bytes(text), Map.of(), now));
     }
 
     /** Fires what is due within that time, in its order; outputs are those of all of it. */
@@ -116,7 +117,7 @@ public final class PlumtreeFixture {
             GossipTimer timer = next.get();
             now = timers.getOrDefault(timer, now);
             timers.remove(timer);
-            handle(new GossipInput.TimerFired(timer));
+            handle(tree -> tree.onTimer(timer, now));
             all.addAll(outputs);
         }
         now = until;

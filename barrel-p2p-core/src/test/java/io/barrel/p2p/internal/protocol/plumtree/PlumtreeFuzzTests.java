@@ -41,22 +41,22 @@ class PlumtreeFuzzTests {
             switch (random.nextInt(10)) {
                 case 0 -> {
                     neighbours.add(peer);
-                    machine.handle(new GossipInput.NeighbourUp(peer));
+                    machine.handle(tree -> tree.onNeighbourUp(peer, machine.now));
                 }
                 case 1 -> {
                     neighbours.remove(peer);
-                    machine.handle(new GossipInput.NeighbourDown(peer));
+                    machine.handle(tree -> tree.onNeighbourDown(peer));
                 }
-                case 2 -> machine.handle(new GossipInput.LinkReplaced(peer));
+                case 2 -> machine.handle(tree -> tree.onLinkReplaced(peer, machine.now));
                 case 3 -> machine.publish("mine " + published++);
                 case 4 -> machine.advance(random.nextInt(20_000));
-                case 5 -> machine.handle(new GossipInput.TimerFired(timer(random)));
+                case 5 -> machine.handle(tree -> tree.onTimer(timer(random), machine.now));
                 case 6 -> {
                     if (!machine.congested.remove(peer)) {
                         machine.congested.add(peer);
                     }
                 }
-                default -> machine.handle(new GossipInput.Received(peer, message(random)));
+                default -> machine.handle(tree -> tree.onReceived(peer, message(random), machine.now));
             }
             check();
         }

@@ -28,11 +28,11 @@ class PlumtreeMemoryTests {
     @Test
     void newEdgeToAMemberAnnouncesAWholeBurstAndOneToANewcomerItsEnd() {
         PlumtreeFixture machine = PlumtreeFixture.with("a");
-        machine.handle(new GossipInput.MemberUp(PlumtreeFixture.node("member")));
+        machine.handle(tree -> tree.onMemberUp(PlumtreeFixture.node("member"), machine.now));
         for (int i = 0; i < 10_240; i++) {
             machine.publish("row");
         }
-        machine.advance(1).handle(new GossipInput.MemberUp(PlumtreeFixture.node("newcomer")));
+        machine.advance(1).handle(tree -> tree.onMemberUp(PlumtreeFixture.node("newcomer"), machine.now));
         assertThat(machine.up("member").announced("member")).hasSize(10_240);
         assertThat(machine.up("newcomer").announced("newcomer")).hasSize(256);
     }
@@ -49,7 +49,7 @@ class PlumtreeMemoryTests {
     @Test
     void requestForABroadcastThatDidNotFitTheCacheIsReported() {
         PlumtreeFixture machine = PlumtreeFixture.with(SMALL_CACHE, "a", "b");
-        machine.handle(new GossipInput.MemberUp(PlumtreeFixture.node("b")));
+        machine.handle(tree -> tree.onMemberUp(PlumtreeFixture.node("b"), machine.now));
         Graft first = new Graft(List.of(id(0)));
         assertThat(machine.receive("b", first).outputs).isEmpty();
         for (int i = 0; i < 5_000; i++) {
@@ -63,7 +63,7 @@ class PlumtreeMemoryTests {
     @Test
     void newcomerHasNotMissedWhatWasPublishedBeforeItJoined() {
         PlumtreeFixture machine = PlumtreeFixture.with(SMALL_CACHE, "a").receive("a", payload(1, 600_000));
-        machine.advance(1).handle(new GossipInput.MemberUp(PlumtreeFixture.node("new")));
+        machine.advance(1).handle(tree -> tree.onMemberUp(PlumtreeFixture.node("new"), machine.now));
         machine.up("new").receive("a", payload(2, 600_000));
 
         assertThat(machine.receive("new", new Graft(List.of(id(1)))).outputs).isEmpty();

@@ -35,6 +35,7 @@ final class PlumtreeNet {
         private final Link there;
         private final Link back;
         private boolean up;
+        private int endsUp;
 
         Edge(Link there, Link back) {
             this.there = there;
@@ -48,7 +49,7 @@ final class PlumtreeNet {
     }
 
     /** One direction: what is in flight to one machine from another. */
-    private record Link(Node from, Node to, Queue<GossipInput> inFlight) {}
+    private record Link(Node from, Node to, Queue<Runnable> inFlight) {}
 
     /** A machine, what it is called, what it delivered, and its timers. */
     private final class Node {
@@ -86,7 +87,7 @@ final class PlumtreeNet {
             Link link = out.get(send.to());
             if (link != null) {
                 pushes += send.message() instanceof Push ? 1 : 0;
-                link.inFlight.add(new GossipInput.Received(id, send.message(GossipMessage.class)));
+                link.inFlight.add(() -> link.to.plumtree.onReceived(id, send.message(GossipMessage.class), now));
             }
         }
     }
@@ -110,7 +111,7 @@ final class PlumtreeNet {
         for (Node node : nodes) {
             nodes.stream()
                     .filter(other -> other != node && random.nextDouble() < share)
-                    .forEach(other -> node.plumtree.handle(new GossipInput.MemberUp(other.id), now));
+                    .forEach(other -> node.plumtree.onMemberUp(other.id, now));
         }
     }
 
@@ -135,26 +136,28 @@ final class PlumtreeNet {
         edge.up = true;
         for (Link link : List.of(edge.there, edge.back)) {
             link.from.out.put(link.to.id, link);
-            link.inFlight.add(new GossipInput.NeighbourUp(link.from.id));
+            link.inFlight.add(() -> {
+                edge.endsUp++;
+                link.to.plumtree.onNeighbourUp(link.from.id, now);
+            });
         }
     }
 
     private void lower(Edge edge) {
         edge.up = false;
+        edge.endsUp = 0;
         edge.lose();
         for (Link link : List.of(edge.there, edge.back)) {
             link.from.out.remove(link.to.id);
-            link.to.plumtree.handle(new GossipInput.NeighbourDown(link.from.id), now);
+            link.to.plumtree.onNeighbourDown(link.from.id);
         }
     }
 
     private void replace(Edge edge) {
-        boolean known = edge.there.inFlight.stream().noneMatch(GossipInput.NeighbourUp.class::isInstance)
-                && edge.back.inFlight.stream().noneMatch(GossipInput.NeighbourUp.class::isInstance);
-        if (edge.up && known) {
+        if (edge.endsUp == 2) {
             edge.lose();
             for (Link link : List.of(edge.there, edge.back)) {
-                link.inFlight.add(new GossipInput.LinkReplaced(link.from.id));
+                link.inFlight.add(() -> link.to.plumtree.onLinkReplaced(link.from.id, now));
             }
         }
     }
@@ -189,7 +192,7 @@ final class PlumtreeNet {
     }
 
     void publish(int node, String text) {
-        nodes.get(node).plumtree.handle(new GossipInput.Publish("topic", PlumtreeFixture.bytes(text)), now);
+        nodes.get(node).plumtree.publish("topic", PlumtreeFixture.bytes(text), Map.of(), now);
     }
 
     /** Everything arrives and, when nothing is in flight, timers fire; for a while. */
@@ -233,7 +236,7 @@ final class PlumtreeNet {
             return false;
         }
         Link link = any(busy);
-        link.to.plumtree.handle(link.inFlight.remove(), now);
+        link.inFlight.remove().run();
         return true;
     }
 
@@ -247,7 +250,7 @@ final class PlumtreeNet {
         Map.Entry<GossipTimer, Long> timer = next(first.get());
         now = Math.max(now, timer.getValue());
         first.get().timers.remove(timer.getKey());
-        first.get().plumtree.handle(new GossipInput.TimerFired(timer.getKey()), now);
+        first.get().plumtree.onTimer(timer.getKey(), now);
         return true;
     }
 

@@ -54,11 +54,11 @@ class PlumtreeTests {
         machine.advance(Plumtree.HANDED_OVER_MILLIS + 1).receive("a", PlumtreeFixture.push(2, 1));
         machine.publish("own");
 
-        machine.handle(new GossipInput.HandOver(PlumtreeFixture.node("x"), "topic", false));
+        machine.handle(tree -> tree.handOver(PlumtreeFixture.node("x"), "topic", false, machine.now));
         assertThat(machine.sent("x", Push.class)).extracting(Push::id).containsExactly(PlumtreeFixture.id(2));
-        machine.handle(new GossipInput.HandOver(PlumtreeFixture.node("x"), "topic", true));
+        machine.handle(tree -> tree.handOver(PlumtreeFixture.node("x"), "topic", true, machine.now));
         assertThat(machine.sent("x", Push.class)).extracting(Push::origin).containsExactly(PlumtreeFixture.SELF);
-        machine.handle(new GossipInput.HandOver(PlumtreeFixture.node("x"), "another", false));
+        machine.handle(tree -> tree.handOver(PlumtreeFixture.node("x"), "another", false, machine.now));
         assertThat(machine.sent()).isEmpty();
 
         machine.receive("a", PlumtreeFixture.push(3, 1));
@@ -69,7 +69,7 @@ class PlumtreeTests {
     void broadcastBeforeLeavingIsPushedToAll() {
         PlumtreeFixture machine =
                 PlumtreeFixture.with("a", "b", "c").receive("a", new Prune()).receive("c", new Prune());
-        machine.handle(new GossipInput.Leaving());
+        machine.handle(tree -> tree.onLeaving(machine.now));
         machine.publish("farewell");
         assertThat(machine.receivers(Push.class)).containsExactly("a", "b", "c");
         assertThat(machine.advance(50).sent()).isEmpty();
@@ -82,10 +82,10 @@ class PlumtreeTests {
         machine.congested.add(PlumtreeFixture.node("a"));
         machine.publish("announced");
 
-        assertThat(forwarded(machine.handle(new GossipInput.Leaving()))).containsExactly("announced");
+        assertThat(forwarded(machine.handle(tree -> tree.onLeaving(machine.now))))
+                .containsExactly("announced");
         assertThat(forwarded(machine.advance(1).publish("late"))).containsExactly("late");
-        assertThat(forwarded(machine.handle(new GossipInput.LeaveUnconfirmed())))
-                .containsExactly("pushed", "announced");
+        assertThat(forwarded(machine.handle(Plumtree::onLeaveUnconfirmed))).containsExactly("pushed", "announced");
         assertThat(forwarded(machine.up("b").publish("joined again"))).isEmpty();
     }
 
@@ -298,7 +298,7 @@ class PlumtreeTests {
         machine.now += 1;
         machine.receive("a", push(2, 0));
         machine.now += Plumtree.REANNOUNCE_MILLIS;
-        machine.handle(new GossipInput.LinkReplaced(PlumtreeFixture.node("b")));
+        machine.handle(tree -> tree.onLinkReplaced(PlumtreeFixture.node("b"), machine.now));
         assertThat(machine.advance(50).announced("b")).containsExactly(announcement(2, 1));
     }
 
@@ -326,7 +326,7 @@ class PlumtreeTests {
     @Test
     void replacedLinkOfANonNeighbourChangesNothing() {
         PlumtreeFixture machine = PlumtreeFixture.with("a").receive("a", push(1, 0));
-        machine.handle(new GossipInput.LinkReplaced(PlumtreeFixture.node("stranger")));
+        machine.handle(tree -> tree.onLinkReplaced(PlumtreeFixture.node("stranger"), machine.now));
         assertThat(machine.outputs).isEmpty();
     }
 
