@@ -6,7 +6,6 @@ import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
-import io.barrel.p2p.internal.protocol.swim.RosterInput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.HashSet;
@@ -50,7 +49,7 @@ final class LinkEventDispatcher {
 
     void onLinked(NodeInput.Linked linked) {
         Peer peer = linked.peer();
-        roster.enqueue(new RosterInput.Linked(peer.node(), linked.incarnation()));
+        roster.enqueue(replica -> replica.onLinked(peer.node(), linked.incarnation()));
         announceIfAwaited(peer.node());
         // An edge over other nodes would be lost if one of them fails, and the peer would be suspected although it is
         // well.
@@ -66,7 +65,7 @@ final class LinkEventDispatcher {
         if (relinked.lost()) {
             gossip.onLinkReplaced(relinked.peer(), context.now);
         }
-        roster.enqueue(new RosterInput.Linked(relinked.peer(), relinked.incarnation()));
+        roster.enqueue(replica -> replica.onLinked(relinked.peer(), relinked.incarnation()));
         announceIfAwaited(relinked.peer());
         context.steps.addLater(() -> exchange.onLinkReplaced(relinked.peer(), relinked.incarnation(), relinked.over()));
     }
@@ -80,7 +79,7 @@ final class LinkEventDispatcher {
     /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
     void onUnlinked(NodeInput.Unlinked unlinked) {
         if (unlinked.portClosed() && !overlay.membership().isActive(unlinked.peer())) {
-            roster.enqueue(new RosterInput.NeighbourDown(unlinked.peer(), DownReason.NODEDOWN, true));
+            roster.enqueue(replica -> replica.onNeighbourDown(unlinked.peer(), DownReason.NODEDOWN, true));
         }
         ending = unlinked;
         overlay.handle(new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
@@ -96,7 +95,7 @@ final class LinkEventDispatcher {
     /** The overlay has a new neighbour. */
     void onNeighbourUp(PeerUp up) {
         context.steps.add(() -> gossip.onNeighbourUp(up.node(), context.now));
-        roster.enqueue(new RosterInput.NeighbourUp(up.node()));
+        roster.enqueue(replica -> replica.onNeighbourUp(up.node()));
         if (context.ports.links().isLinked(up.node())) {
             states.enqueue(new ReplicaInput.NeighbourUp(up.node()), context.now);
         } else {
@@ -114,7 +113,7 @@ final class LinkEventDispatcher {
             // ends.
             context.steps.add(() -> gossip.onNeighbourDown(down.node()));
         }
-        roster.enqueue(new RosterInput.NeighbourDown(down.node(), reason, cause != null && cause.portClosed()));
+        roster.enqueue(replica -> replica.onNeighbourDown(down.node(), reason, cause != null && cause.portClosed()));
         states.enqueue(new ReplicaInput.NeighbourDown(down.node()), context.now);
     }
 }

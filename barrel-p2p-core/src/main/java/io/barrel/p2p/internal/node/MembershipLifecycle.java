@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
-import io.barrel.p2p.internal.protocol.swim.RosterInput;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
@@ -67,7 +67,7 @@ final class MembershipLifecycle {
             joined = true;
             leaveProtocol.end();
             gossip.begin();
-            roster.enqueue(new RosterInput.Start());
+            roster.enqueue(RosterReplica::start);
             states.sync(new SyncInput.Started(), context.now);
         }
         overlay.handle(input);
@@ -97,7 +97,7 @@ final class MembershipLifecycle {
     }
 
     private void announceLeave() {
-        roster.handle(new RosterInput.Leave());
+        roster.handle(RosterReplica::leave);
     }
 
     private void leaveOverlay() {

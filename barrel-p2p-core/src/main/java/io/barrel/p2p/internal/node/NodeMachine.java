@@ -34,9 +34,7 @@ import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeTimer;
 import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
-import io.barrel.p2p.internal.protocol.swim.RosterBroadcast;
 import io.barrel.p2p.internal.protocol.swim.RosterCodec;
-import io.barrel.p2p.internal.protocol.swim.RosterInput;
 import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.protocol.swim.RosterTimer;
@@ -46,7 +44,6 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import java.util.Optional;
 
 /**
  * Wires the protocols of one node together: HyParView supplies the neighbours to Plumtree and the roster, Plumtree
@@ -218,15 +215,16 @@ public final class NodeMachine {
         if (change == NodeTime.Change.SET_BACK) {
             // The states first, so that a node that learns of the new incarnation from this one finds its services
             // already.
-            states.enqueue(new StateInput.IncarnationChanged(time.incarnation(), true), context.now);
-            roster.enqueue(new RosterInput.ClockSetBack(time.incarnation()));
+            long incarnation = time.incarnation();
+            states.enqueue(new StateInput.IncarnationChanged(incarnation, true), context.now);
+            roster.enqueue(replica -> replica.onClockSetBack(incarnation));
         }
         // Entries were missed, or which are from the future has changed, on this node or on others.
         ReplicaTimer spread = new ReplicaTimer.Propagate();
         states.enqueue(new ReplicaInput.TimerFired(spread), context.now);
         states.retryDeferred();
         if (change != NodeTime.Change.RESUMED) {
-            roster.enqueue(new RosterInput.TimerFired(new RosterTimer.OfReplica(spread)));
+            roster.enqueue(replica -> replica.onTimer(new RosterTimer.OfReplica(spread)));
             // Contacts that refused this node because of its clock may accept it now.
             steps.add(lifecycle::rejoinIfIsolated);
         }
@@ -264,7 +262,7 @@ public final class NodeMachine {
             exchange.relay(relay.route(), relay.packet());
         } else if (input instanceof NodeInput.AddressChanged moved) {
             overlay.handle(new MembershipInput.AddressChanged(moved.address()));
-            roster.enqueue(new RosterInput.AddressChanged(moved.address()));
+            roster.enqueue(replica -> replica.onAddressChanged(moved.address()));
         } else if (input instanceof NodeInput.Execute execute) {
             states.enqueue(execute.commands(), context.now);
         } else if (input instanceof NodeInput.Restored restored) {
@@ -284,7 +282,7 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.SeekContact) {
             lifecycle.rejoinIfIsolated();
         } else if (input instanceof NodeInput.ProbeEnded ended) {
-            roster.enqueue(new RosterInput.ProbeEnded(ended.peer(), ended.reached()));
+            roster.enqueue(replica -> replica.onProbeEnded(ended.peer(), ended.reached()));
         } else if (input instanceof NodeInput.CheckClock
                 || input instanceof NodeInput.ClockRead
                 || input instanceof NodeInput.DatabaseClockRead) {
@@ -302,7 +300,7 @@ public final class NodeMachine {
         } else if (timer instanceof ExchangeTimer exchangeTimer) {
             exchange.handle(new ExchangeInput.TimerFired(exchangeTimer));
         } else if (timer instanceof RosterTimer rosterTimer) {
-            roster.enqueue(new RosterInput.TimerFired(rosterTimer));
+            roster.enqueue(replica -> replica.onTimer(rosterTimer));
         } else if (timer instanceof NodeTimer.OfState stateTimer) {
             states.onTimer(stateTimer, context.now);
         } else if (timer instanceof NodeTimer.WakeState wake) {
@@ -341,7 +339,7 @@ public final class NodeMachine {
 
     private void onReplica(NodeId from, ReplicaFrame frame) {
         if (frame.replica().equals(NodeRoster.ROSTER)) {
-            roster.enqueue(new RosterInput.Received(from, frame.message()));
+            roster.enqueue(replica -> replica.onReceived(from, frame.message()));
         } else {
             handOver.onSyncMessage(from, context.now);
             states.onReceived(from, frame, context.now);
@@ -352,8 +350,9 @@ public final class NodeMachine {
     private void onInternalBroadcast(Broadcast broadcast) {
         try {
             if (broadcast.topic().equals(NodeRoster.ROSTER)) {
-                Optional<RosterBroadcast> update = RosterCodec.decode(broadcast.payload());
-                update.ifPresent(decoded -> roster.enqueue(new RosterInput.Delivered(broadcast.origin(), decoded)));
+                RosterCodec.decode(broadcast.payload())
+                        .ifPresent(
+                                update -> roster.enqueue(replica -> replica.onDelivered(broadcast.origin(), update)));
             } else {
                 states.onBroadcast(broadcast, context.now);
             }
@@ -421,7 +420,7 @@ public final class NodeMachine {
             }
             effects.publish(emit.event());
         } else if (output instanceof StateOutput.LaterIncarnationSeen known) {
-            roster.enqueue(new RosterInput.HigherIncarnationSeen(known.incarnation()));
+            roster.enqueue(replica -> replica.onHigherIncarnation(known.incarnation()));
         } else {
             throw new UnhandledCaseException(output);
         }

@@ -4,7 +4,6 @@ import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.swim.RosterCodec;
-import io.barrel.p2p.internal.protocol.swim.RosterInput;
 import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import java.nio.ByteBuffer;
@@ -64,14 +63,15 @@ final class NodeRoster {
     }
 
     /** Passes an input to the roster. Does nothing if the node does not take part in the roster. */
-    void handle(RosterInput input) {
+    void handle(Consumer<RosterReplica> input) {
         if (enabled) {
-            roster.handle(input, context.now);
+            roster.advanceTime(context.now);
+            input.accept(roster);
         }
     }
 
     /** Passes an input of another protocol to the roster, after the current step. */
-    void enqueue(RosterInput input) {
+    void enqueue(Consumer<RosterReplica> input) {
         if (enabled) {
             context.steps.add(() -> handle(input));
         }

@@ -12,7 +12,7 @@ public sealed interface RosterOutput {
     record Broadcast(RosterBroadcast broadcast) implements RosterOutput {}
 
     /**
-     * Dial a member. Ends in {@link RosterInput.ProbeEnded}, never before this call returns.
+     * Dial a member. Ends in {@link RosterReplica#onProbeEnded}, never before this call returns.
      *
      * @param peer the member
      * @param keepLink whether to keep the link, because it will be needed; else it is closed once the member has

@@ -17,6 +17,7 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * any node that received something from it a moment ago vouches for it.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
- * must not call {@link #handle}. {@link #view} is for any thread.
+ * must not call it. {@link #view} is for any thread.
  */
 public final class RosterReplica {
 
@@ -128,48 +129,32 @@ public final class RosterReplica {
         return entries;
     }
 
-    /**
-     * Handles an event.
-     *
-     * @param input the event
-     * @param when the time, in milliseconds of a clock that never goes back
-     */
-    public void handle(RosterInput input, long when) {
+    /** Sets the time, in milliseconds of a monotonic clock. Must be called before each input. */
+    public void advanceTime(long when) {
         now = when;
         PauseDetector.Pause pause = pauses.poll();
         if (pause != null && local.isJoined()) {
             suspicionProtocol.extend(pause.monotonicMillis());
         }
-        if (input instanceof RosterInput.Delivered delivered) {
-            onDelivered(delivered.origin(), delivered.broadcast());
-        } else if (input instanceof RosterInput.Received received) {
-            store.handle(new ReplicaInput.Received(received.from(), received.message()), now);
-        } else if (input instanceof RosterInput.TimerFired fired) {
-            onTimer(fired.timer());
-        } else if (input instanceof RosterInput.NeighbourUp up) {
-            onNeighbourUp(up.peer());
-        } else if (input instanceof RosterInput.NeighbourDown down) {
-            onNeighbourDown(down.peer(), down.reason(), down.portClosed());
-        } else if (input instanceof RosterInput.Linked linked) {
-            onLinked(linked.peer(), linked.incarnation());
-        } else if (input instanceof RosterInput.ProbeEnded ended) {
-            onProbeEnded(ended.peer(), ended.reached());
-        } else if (input instanceof RosterInput.AddressChanged moved) {
-            local.onAddressChanged(moved.address(), now);
-        } else if (input instanceof RosterInput.HigherIncarnationSeen known) {
-            local.onHigherIncarnation(known.incarnation(), now);
-        } else if (input instanceof RosterInput.ClockSetBack setBack) {
-            onClockSetBack(setBack.incarnation());
-        } else if (input instanceof RosterInput.Start) {
-            start();
-        } else if (input instanceof RosterInput.Leave) {
-            leave();
-        } else {
-            throw new UnhandledCaseException(input);
-        }
     }
 
-    private void start() {
+    /** An anti-entropy message of a peer arrived over its link. */
+    public void onReceived(NodeId from, ReplicaMessage message) {
+        store.handle(new ReplicaInput.Received(from, message), now);
+    }
+
+    /** This node advertises another address from now on. */
+    public void onAddressChanged(PeerAddress address) {
+        local.onAddressChanged(address, now);
+    }
+
+    /** Another node knows this node by that incarnation: unless its own is later, it continues with the next. */
+    public void onHigherIncarnation(long incarnation) {
+        local.onHigherIncarnation(incarnation, now);
+    }
+
+    /** This node starts, or joins again after it left. */
+    public void start() {
         if (local.isJoined()) {
             return;
         }
@@ -189,12 +174,18 @@ public final class RosterReplica {
         return pauses.hasResumedWithin(retractWindowMillis, now);
     }
 
-    private void onClockSetBack(long incarnation) {
+    /**
+     * The wall clock was ahead and is right now: the entries that were written meanwhile are written again.
+     *
+     * @param incarnation the new one of this node, which may be lower than the former
+     */
+    public void onClockSetBack(long incarnation) {
         store.rewriteFutureTimestamps(now).forEach(node -> members.update(node, store.entryOf(node)));
         local.onClockSetBack(incarnation, now);
     }
 
-    private void leave() {
+    /** This node leaves on request, and announces that. */
+    public void leave() {
         if (!local.isJoined()) {
             return;
         }
@@ -210,7 +201,8 @@ public final class RosterReplica {
         context.schedule(new RosterTimer.Probe(), period + jitter);
     }
 
-    private void onTimer(RosterTimer timer) {
+    /** A timer fired. */
+    public void onTimer(RosterTimer timer) {
         if (timer instanceof RosterTimer.OfReplica replicaTimer) {
             store.handle(new ReplicaInput.TimerFired(replicaTimer.timer()), now);
         } else if (timer instanceof RosterTimer.Suspicion suspicion) {
@@ -229,7 +221,8 @@ public final class RosterReplica {
         }
     }
 
-    private void onNeighbourUp(NodeId peer) {
+    /** A peer entered the active view. */
+    public void onNeighbourUp(NodeId peer) {
         boolean wasIsolated = neighbours.isEmpty();
         neighbours.add(peer);
         store.handle(new ReplicaInput.NeighbourUp(peer), now);
@@ -248,7 +241,12 @@ public final class RosterReplica {
         return neighbours.stream().mapToLong(context.links()::rttNanos).max().orElse(0);
     }
 
-    private void onNeighbourDown(NodeId peer, DownReason reason, boolean portClosed) {
+    /**
+     * A peer left the active view, or its port was closed before it answered the proposal of an edge.
+     *
+     * @param portClosed whether its link ended because its host reports its port as closed
+     */
+    public void onNeighbourDown(NodeId peer, DownReason reason, boolean portClosed) {
         neighbours.remove(peer);
         store.handle(new ReplicaInput.NeighbourDown(peer), now);
         if (!local.isJoined()) {
@@ -282,7 +280,8 @@ public final class RosterReplica {
         return linked != null && store.isFormer(member.incarnation(), linked);
     }
 
-    private void onLinked(NodeId peer, long incarnation) {
+    /** A link to a peer is up, a new one or a replacement: the peer is alive with this incarnation. */
+    public void onLinked(NodeId peer, long incarnation) {
         linkIncarnations.remove(peer);
         linkIncarnations.put(peer, incarnation);
         if (linkIncarnations.size() > MAX_LINK_INCARNATIONS) {
@@ -293,7 +292,8 @@ public final class RosterReplica {
         }
     }
 
-    private void onProbeEnded(NodeId node, boolean reached) {
+    /** A {@link RosterOutput.Probe} ended; if it reached the member, {@link #onLinked} came before. */
+    public void onProbeEnded(NodeId node, boolean reached) {
         Prober.Probe probe = prober.onProbeEnded(node);
         boolean partOfWave = massFailureProbe.onProbeEnded(node, reached);
         MemberEntry member = member(node);
@@ -317,7 +317,8 @@ public final class RosterReplica {
         }
     }
 
-    private void onDelivered(NodeId origin, RosterBroadcast broadcast) {
+    /** A broadcast of another node to the roster's topic arrived. */
+    public void onDelivered(NodeId origin, RosterBroadcast broadcast) {
         if (broadcast instanceof RosterBroadcast.Delta delta) {
             delta.entries().forEach(entry -> onDelta(origin, entry));
         } else if (broadcast instanceof RosterBroadcast.Vouch vouch) {

@@ -83,7 +83,7 @@ class ClockSetBackTests extends RosterFixture {
         net.wallOffset = -HOUR;
         long present = RosterNet.timestamp(EPOCH - HOUR);
 
-        self.handle(new RosterInput.ClockSetBack(present));
+        self.handle(roster -> roster.onClockSetBack(present));
 
         assertThat(localEntry().incarnation()).isEqualTo(present);
         assertThat(self.broadcastEntries(self.id, MemberStatus.ALIVE)).last().isEqualTo(localEntry());

@@ -17,8 +17,8 @@ class ClosedPortTests extends RosterFixture {
     }
 
     private void findPortClosed() {
-        self.handle(new RosterInput.NeighbourUp(X));
-        self.handle(new RosterInput.NeighbourDown(X, DownReason.NODEDOWN, true));
+        self.handle(roster -> roster.onNeighbourUp(X));
+        self.handle(roster -> roster.onNeighbourDown(X, DownReason.NODEDOWN, true));
     }
 
     private void reportPortClosed(NodeId accuser) {

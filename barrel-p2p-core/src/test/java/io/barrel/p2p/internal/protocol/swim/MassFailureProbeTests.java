@@ -22,13 +22,13 @@ class MassFailureProbeTests extends RosterFixture {
         for (int i = 0; i < MEMBERS; i++) {
             self.deliver(node("m" + i), RosterNet.alive("m" + i, INCARNATION, 0));
         }
-        List.of(A, B, C).forEach(peer -> self.handle(new RosterInput.NeighbourUp(peer)));
+        List.of(A, B, C).forEach(peer -> self.handle(roster -> roster.onNeighbourUp(peer)));
         millis(1_000);
         self.outputs.clear();
     }
 
     private void lose(NodeId peer, DownReason reason) {
-        self.handle(new RosterInput.NeighbourDown(peer, reason, false));
+        self.handle(roster -> roster.onNeighbourDown(peer, reason, false));
     }
 
     private List<NodeId> dialled() {
@@ -63,7 +63,7 @@ class MassFailureProbeTests extends RosterFixture {
         lose(B, DownReason.GRACEFUL);
         millis(1);
         List<NodeId> first = dialled();
-        first.forEach(member -> self.handle(new RosterInput.ProbeEnded(member, true)));
+        first.forEach(member -> self.handle(roster -> roster.onProbeEnded(member, true)));
 
         assertThat(self.outputs(RosterOutput.MemberReached.class))
                 .extracting(reached -> reached.peer().node())
@@ -79,7 +79,7 @@ class MassFailureProbeTests extends RosterFixture {
         lose(A, DownReason.GRACEFUL);
         lose(B, DownReason.GRACEFUL);
         millis(1);
-        self.handle(new RosterInput.ProbeEnded(dialled().get(0), false));
+        self.handle(roster -> roster.onProbeEnded(dialled().get(0), false));
         assertThat(dialled()).hasSize(MassFailureProbe.FIRST_WAVE + 2);
         assertThat(self.status(dialled().get(0))).isEqualTo(MemberStatus.SUSPECT);
 

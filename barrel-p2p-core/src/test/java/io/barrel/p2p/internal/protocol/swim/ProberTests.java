@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ProberTests {
@@ -51,17 +52,18 @@ class ProberTests {
             new SplittableRandom(1),
             new RecordingEffects<>(outputs::add));
 
-    private void handle(RosterInput input) {
-        roster.handle(input, now);
+    private void handle(Consumer<RosterReplica> input) {
+        roster.advanceTime(now);
+        input.accept(roster);
     }
 
     private void deliver(MemberEntry entry) {
         NodeId author = entry.accuser() == null ? entry.node() : entry.accuser();
-        handle(new RosterInput.Delivered(author, new RosterBroadcast.Delta(List.of(RosterCodec.encode(entry)))));
+        handle(replica -> replica.onDelivered(author, new RosterBroadcast.Delta(List.of(RosterCodec.encode(entry)))));
     }
 
     private void elapse() {
-        handle(new RosterInput.TimerFired(new RosterTimer.Probe()));
+        handle(replica -> replica.onTimer(new RosterTimer.Probe()));
     }
 
     private List<NodeId> probed() {
@@ -77,7 +79,7 @@ class ProberTests {
 
     @Test
     void onlyTheAliveThatAreNotLinkedAreProbed() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         deliver(alive("linked"));
         deliver(alive("suspect").with(MemberStatus.SUSPECT, EPOCH, node("a"), SuspicionReason.LINK_LOST));
         deliver(alive("dead").with(MemberStatus.DEAD, EPOCH, node("a"), SuspicionReason.LINK_LOST));
@@ -92,26 +94,27 @@ class ProberTests {
 
     @Test
     void oneProbeAtATime() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         deliver(alive("x"));
         deliver(alive("y"));
         elapse();
         elapse();
         assertThat(probed()).hasSize(1);
-        handle(new RosterInput.ProbeEnded(probed().get(0), true));
+        handle(replica -> replica.onProbeEnded(probed().get(0), true));
         elapse();
         assertThat(probed()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
     void everyMemberIsProbedSoonerOrLater() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         for (int i = 0; i < 100; i++) {
             deliver(alive("n" + i));
         }
         for (int i = 0; i < 2_000; i++) {
             elapse();
-            handle(new RosterInput.ProbeEnded(probed().get(i), true));
+            NodeId target = probed().get(i);
+            handle(replica -> replica.onProbeEnded(target, true));
         }
         assertThat(new HashSet<>(probed())).hasSize(100);
     }
@@ -137,10 +140,10 @@ class ProberTests {
 
     @Test
     void memberThatIsNotReachedIsAccused() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         deliver(alive("x"));
         elapse();
-        handle(new RosterInput.ProbeEnded(node("x"), false));
+        handle(replica -> replica.onProbeEnded(node("x"), false));
         assertThat(roster.view().member(node("x"))).get().satisfies(member -> {
             assertThat(member.status()).isEqualTo(MemberStatus.SUSPECT);
             assertThat(member.reason()).isEqualTo(SuspicionReason.PROBE_FAILED);
@@ -149,11 +152,11 @@ class ProberTests {
 
     @Test
     void memberThatRestartedDuringTheProbeIsNotAccused() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         deliver(alive("x"));
         elapse();
         deliver(RosterNet.alive("x", INCARNATION + 1, 0));
-        handle(new RosterInput.ProbeEnded(node("x"), false));
+        handle(replica -> replica.onProbeEnded(node("x"), false));
         assertThat(roster.member(node("x")))
                 .isNotNull()
                 .extracting(MemberEntry::status)
@@ -162,11 +165,11 @@ class ProberTests {
 
     @Test
     void pausedNodeAccusesNobodyForAFailedProbe() {
-        handle(new RosterInput.Start());
+        handle(RosterReplica::start);
         deliver(alive("x"));
         elapse();
         now += 5_000;
-        handle(new RosterInput.ProbeEnded(node("x"), false));
+        handle(replica -> replica.onProbeEnded(node("x"), false));
         assertThat(roster.member(node("x")))
                 .isNotNull()
                 .extracting(MemberEntry::status)

@@ -314,7 +314,7 @@ class RefutationTests extends RosterFixture {
     void accuserWithdrawsWhenTheSuspectIsLinked() {
         know();
         self.lose(X);
-        self.handle(new RosterInput.Linked(X, INCARNATION));
+        self.handle(roster -> roster.onLinked(X, INCARNATION));
         assertThat(self.vouches()).containsExactly(new RosterBroadcast.Vouch(X, INCARNATION, 0, self.id));
         assertThat(self.status(X)).isEqualTo(MemberStatus.ALIVE);
     }
@@ -323,7 +323,7 @@ class RefutationTests extends RosterFixture {
     void linkToAnotherIncarnationWithdrawsNothing() {
         know();
         self.lose(X);
-        self.handle(new RosterInput.Linked(X, INCARNATION + 1));
+        self.handle(roster -> roster.onLinked(X, INCARNATION + 1));
         assertThat(self.vouches()).isEmpty();
         assertThat(self.status(X)).isEqualTo(MemberStatus.SUSPECT);
     }

@@ -216,7 +216,7 @@ class RosterClusterTests {
         RosterNet net = new RosterNet(7);
         List<Node> nodes = net.cluster(SIZE);
         Node leaver = nodes.get(11);
-        leaver.handle(new RosterInput.Leave());
+        leaver.handle(RosterReplica::leave);
         net.run(Duration.ofSeconds(1));
         assertThat(except(nodes, leaver)).allSatisfy(node -> {
             assertThat(node.status(leaver.id)).isEqualTo(MemberStatus.LEFT);
@@ -224,7 +224,7 @@ class RosterClusterTests {
                     .containsExactly(new MemberDown(leaver.id, leaver.incarnation, true, null, null));
             assertThat(node.events(MemberSuspected.class)).isEmpty();
         });
-        leaver.handle(new RosterInput.Start());
+        leaver.handle(RosterReplica::start);
         net.run(Duration.ofSeconds(1));
         assertAllAliveAndEqual(nodes);
     }

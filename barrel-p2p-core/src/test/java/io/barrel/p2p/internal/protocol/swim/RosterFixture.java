@@ -31,7 +31,7 @@ abstract class RosterFixture {
 
     /** With a neighbour it may report on others. */
     RosterFixture() {
-        self.handle(new RosterInput.NeighbourUp(node("neighbour")));
+        self.handle(roster -> roster.onNeighbourUp(node("neighbour")));
         self.outputs.clear();
     }
 

@@ -33,11 +33,11 @@ class RosterLifecycleTests extends RosterFixture {
     private static final NodeId NEIGHBOUR = node("neighbour");
 
     private void isolate() {
-        self.handle(new RosterInput.NeighbourDown(NEIGHBOUR, DownReason.NODEDOWN, false));
+        self.handle(roster -> roster.onNeighbourDown(NEIGHBOUR, DownReason.NODEDOWN, false));
     }
 
     private void back() {
-        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        self.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
     }
 
     private static MemberEntry dead(NodeId accuser) {
@@ -55,7 +55,7 @@ class RosterLifecycleTests extends RosterFixture {
     void leftNodeAccusesNobodyAndDeclaresNoDeath() {
         know();
         self.lose(X);
-        self.handle(new RosterInput.Leave());
+        self.handle(RosterReplica::leave);
         self.outputs.clear();
         millis(60_000);
         self.lose(NEIGHBOUR);
@@ -68,18 +68,18 @@ class RosterLifecycleTests extends RosterFixture {
         know();
         self.recentlySeen.add(X);
         accuse(A);
-        self.handle(new RosterInput.Leave());
+        self.handle(RosterReplica::leave);
         millis(60_000);
-        self.handle(new RosterInput.Linked(X, INCARNATION));
+        self.handle(roster -> roster.onLinked(X, INCARNATION));
         assertThat(self.vouches()).isEmpty();
     }
 
     @Test
     void rejoinSupersedesTheLeftEntry() {
         MemberEntry before = localEntry();
-        self.handle(new RosterInput.Leave());
+        self.handle(RosterReplica::leave);
         self.outputs.clear();
-        self.handle(new RosterInput.Start());
+        self.handle(RosterReplica::start);
         assertThat(self.broadcastEntries()).containsExactly(localEntry());
         assertThat(localEntry().status()).isEqualTo(MemberStatus.ALIVE);
         assertThat(List.of(localEntry().incarnation(), localEntry().refutation()))
@@ -91,7 +91,7 @@ class RosterLifecycleTests extends RosterFixture {
         MemberEntry before = localEntry();
         PeerAddress address = new PeerAddress("10.0.0.8", 9_100);
 
-        self.handle(new RosterInput.AddressChanged(address));
+        self.handle(roster -> roster.onAddressChanged(address));
 
         assertThat(self.broadcastEntries()).containsExactly(localEntry());
         assertThat(localEntry().address()).isEqualTo(address);
@@ -102,12 +102,12 @@ class RosterLifecycleTests extends RosterFixture {
     @Test
     void addressChangeAfterLeavingIsBroadcastOnRejoin() {
         PeerAddress address = new PeerAddress("10.0.0.8", 9_100);
-        self.handle(new RosterInput.Leave());
+        self.handle(RosterReplica::leave);
         self.outputs.clear();
 
-        self.handle(new RosterInput.AddressChanged(address));
+        self.handle(roster -> roster.onAddressChanged(address));
         assertThat(self.broadcastEntries()).isEmpty();
-        self.handle(new RosterInput.Start());
+        self.handle(RosterReplica::start);
 
         assertThat(self.broadcastEntries()).containsExactly(localEntry());
         assertThat(localEntry().address()).isEqualTo(address);
@@ -115,13 +115,13 @@ class RosterLifecycleTests extends RosterFixture {
 
     @Test
     void rejoinSupersedesEntriesWrittenMeanwhile() {
-        self.handle(new RosterInput.Leave());
+        self.handle(RosterReplica::leave);
         MemberEntry announced = RosterNet.alive("self", self.incarnation, 7)
                 .with(MemberStatus.DEAD, EPOCH, A, SuspicionReason.LINK_LOST);
-        self.handle(new RosterInput.Received(
+        self.handle(roster -> roster.onReceived(
                 NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
         self.outputs.clear();
-        self.handle(new RosterInput.Start());
+        self.handle(RosterReplica::start);
         assertThat(localEntry().refutation()).isEqualTo(8);
         assertThat(localEntry().status()).isEqualTo(MemberStatus.ALIVE);
         assertThat(self.broadcastEntries(self.id, MemberStatus.ALIVE)).hasSize(1);
@@ -136,9 +136,9 @@ class RosterLifecycleTests extends RosterFixture {
         millis(6_000);
         assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
         back();
-        self.handle(new RosterInput.Received(
+        self.handle(roster -> roster.onReceived(
                 NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(suspect(A))))));
-        self.handle(new RosterInput.ProbeEnded(X, true));
+        self.handle(roster -> roster.onProbeEnded(X, true));
         assertThat(self.status(X)).isEqualTo(MemberStatus.SUSPECT);
         millis(10_000);
         assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
@@ -160,8 +160,8 @@ class RosterLifecycleTests extends RosterFixture {
         RosterSelf announced =
                 new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null);
         late.roster.install(RosterReplica.entries(List.of(announced), EPOCH + net.now));
-        late.handle(new RosterInput.Start());
-        late.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        late.handle(RosterReplica::start);
+        late.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
         assertThat(late.broadcastEntries()).isEmpty();
         assertThat(late.status(late.id)).isEqualTo(MemberStatus.ALIVE);
     }
@@ -220,7 +220,7 @@ class RosterLifecycleTests extends RosterFixture {
         back();
         assertThat(self.outputs(RosterOutput.Probe.class))
                 .containsExactly(new RosterOutput.Probe(new Peer(X, alive(0).address()), false));
-        self.handle(new RosterInput.ProbeEnded(X, true));
+        self.handle(roster -> roster.onProbeEnded(X, true));
         assertThat(events()).last().isEqualTo(new MemberUp(X, INCARNATION));
         assertThat(self.broadcastEntries(X, MemberStatus.SUSPECT)).isEmpty();
     }
@@ -233,9 +233,9 @@ class RosterLifecycleTests extends RosterFixture {
         millis(5_000);
         self.outputs.clear();
 
-        self.handle(new RosterInput.Linked(X, INCARNATION + 1));
+        self.handle(roster -> roster.onLinked(X, INCARNATION + 1));
         back();
-        self.handle(new RosterInput.ProbeEnded(X, true));
+        self.handle(roster -> roster.onProbeEnded(X, true));
         assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
 
         self.deliver(X, RosterNet.alive("x", INCARNATION + 1, 0));
@@ -295,7 +295,7 @@ class RosterLifecycleTests extends RosterFixture {
             }
         }
         Node other = net.start("other");
-        other.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        other.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
         deliverShuffled(self, updates, seed);
         deliverShuffled(other, updates, seed + 1_000);
         for (int member = 0; member < 5; member++) {

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Rosters, the links between them and what travels under virtual time. A broadcast reaches, once and intact, every node
@@ -124,7 +125,7 @@ final class RosterNet {
                     && (node.pausedAt < 0 || now - node.pausedAt <= millis);
         }
 
-        void handle(RosterInput input) {
+        void handle(Consumer<RosterReplica> input) {
             if (dead) {
                 return;
             }
@@ -132,12 +133,13 @@ final class RosterNet {
                 deferred.add(() -> handle(input));
             } else {
                 pauses.heartbeat(now, now);
-                roster.handle(input, now);
+                roster.advanceTime(now);
+                input.accept(roster);
             }
         }
 
         void deliver(NodeId origin, RosterBroadcast broadcast) {
-            handle(new RosterInput.Delivered(origin, broadcast));
+            handle(replica -> replica.onDelivered(origin, broadcast));
         }
 
         void deliver(NodeId origin, MemberEntry entry) {
@@ -146,7 +148,7 @@ final class RosterNet {
 
         void lose(NodeId peer) {
             linked.remove(peer);
-            handle(new RosterInput.NeighbourDown(peer, DownReason.NODEDOWN, false));
+            handle(replica -> replica.onNeighbourDown(peer, DownReason.NODEDOWN, false));
         }
 
         <T> List<T> outputs(Class<T> type) {
@@ -210,7 +212,7 @@ final class RosterNet {
                 if (to != null && linked.contains(send.to())) {
                     later(
                             1,
-                            () -> to.handle(new RosterInput.Received(
+                            () -> to.handle(replica -> replica.onReceived(
                                     id,
                                     ReplicaCodec.decode(encoded).orElseThrow().message())));
                 }
@@ -231,7 +233,7 @@ final class RosterNet {
             if (pausedAt >= 0) {
                 deferred.add(() -> fire(timer, set));
             } else if (timers.remove(timer, set)) {
-                handle(new RosterInput.TimerFired(timer));
+                handle(replica -> replica.onTimer(timer));
             }
         }
     }
@@ -270,9 +272,9 @@ final class RosterNet {
             Node node = nodes.get(to);
             boolean reached = node != null && isReached(from, node);
             if (node != null && reached) {
-                from.handle(new RosterInput.Linked(to, node.incarnation));
+                from.handle(replica -> replica.onLinked(to, node.incarnation));
             }
-            from.handle(new RosterInput.ProbeEnded(to, reached));
+            from.handle(replica -> replica.onProbeEnded(to, reached));
         });
     }
 
@@ -293,7 +295,7 @@ final class RosterNet {
 
     Node start(String name) {
         Node node = add(name);
-        node.handle(new RosterInput.Start());
+        node.handle(RosterReplica::start);
         return node;
     }
 
@@ -329,8 +331,8 @@ final class RosterNet {
     }
 
     private static void up(Node node, Node peer) {
-        node.handle(new RosterInput.Linked(peer.id, peer.incarnation));
-        node.handle(new RosterInput.NeighbourUp(peer.id));
+        node.handle(replica -> replica.onLinked(peer.id, peer.incarnation));
+        node.handle(replica -> replica.onNeighbourUp(peer.id));
     }
 
     /** Both ends lose the link; what each may still do is up to it. */
@@ -405,16 +407,6 @@ final class RosterNet {
     }
 
     static MemberEntry left(String name, long incarnation, int refutation, long sinceMillis) {
-        return new MemberEntry(
-                node(name),
-                incarnation,
-                refutation,
-                MemberStatus.LEFT,
-                address(name),
-                Map.of(),
-                sinceMillis,
-                null,
-                null,
-                null);
+        return alive(name, incarnation, refutation).with(MemberStatus.LEFT, sinceMillis, null, null);
     }
 }

@@ -54,15 +54,15 @@ class RosterPropertyTests {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node self = net.start("self");
-        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        self.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
         for (int i = 0; i < 120; i++) {
             step(random, self);
             if (random.nextInt(3) == 0) {
                 net.run(Duration.ofMillis(random.nextInt(6_000)));
             }
         }
-        self.handle(new RosterInput.Start());
-        self.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        self.handle(RosterReplica::start);
+        self.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
         net.run(Duration.ofSeconds(90));
 
         check(self);
@@ -82,17 +82,17 @@ class RosterPropertyTests {
         MemberEntry entry = entry(random, OTHERS);
         switch (random.nextInt(16)) {
             case 0 -> self.linked.add(peer);
-            case 1 -> self.handle(new RosterInput.Linked(peer, INCARNATION + random.nextInt(3)));
-            case 2 -> self.handle(new RosterInput.NeighbourUp(random.nextBoolean() ? peer : NEIGHBOUR));
+            case 1 -> self.handle(roster -> roster.onLinked(peer, INCARNATION + random.nextInt(3)));
+            case 2 -> self.handle(roster -> roster.onNeighbourUp(random.nextBoolean() ? peer : NEIGHBOUR));
             case 3 -> self.lose(peer);
             case 4 -> self.lose(NEIGHBOUR);
-            case 5 -> self.handle(new RosterInput.NeighbourDown(NEIGHBOUR, DownReason.DROPPED, false));
-            case 6 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));
+            case 5 -> self.handle(roster -> roster.onNeighbourDown(NEIGHBOUR, DownReason.DROPPED, false));
+            case 6 -> self.handle(roster -> roster.onProbeEnded(peer, random.nextBoolean()));
             case 7 -> {
                 if (random.nextInt(4) == 0) {
-                    self.handle(new RosterInput.Leave());
+                    self.handle(RosterReplica::leave);
                 } else {
-                    self.handle(new RosterInput.Start());
+                    self.handle(RosterReplica::start);
                 }
             }
             case 8 -> {
@@ -106,8 +106,8 @@ class RosterPropertyTests {
                         new RosterBroadcast.Vouch(
                                 entry.node(), entry.incarnation(), entry.refutation(), accuser(random, entry.node())));
             case 11 ->
-                self.handle(
-                        new RosterInput.Received(peer, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(entry)))));
+                self.handle(roster ->
+                        roster.onReceived(peer, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(entry)))));
             default -> self.deliver(author(entry), entry);
         }
     }
@@ -230,7 +230,7 @@ class RosterPropertyTests {
     private static void deliverShuffled(RosterNet net, Node node, List<MemberEntry> updates, long seed) {
         List<MemberEntry> shuffled = new ArrayList<>(updates);
         Collections.shuffle(shuffled, new Random(seed));
-        node.handle(new RosterInput.NeighbourUp(NEIGHBOUR));
+        node.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));
         for (MemberEntry entry : shuffled) {
             node.deliver(author(entry), entry);
             net.run(Duration.ofMillis(entry.since() % 300));

@@ -63,19 +63,19 @@ class RosterReplicaFuzzTests {
         switch (random.nextInt(12)) {
             case 0 -> {
                 self.linked.add(peer);
-                self.handle(new RosterInput.Linked(peer, timestamp(EPOCH - 10_000) + random.nextInt(3)));
-                self.handle(new RosterInput.NeighbourUp(peer));
+                self.handle(roster -> roster.onLinked(peer, timestamp(EPOCH - 10_000) + random.nextInt(3)));
+                self.handle(roster -> roster.onNeighbourUp(peer));
             }
             case 1 -> {
                 self.linked.remove(peer);
-                self.handle(new RosterInput.NeighbourDown(
+                self.handle(roster -> roster.onNeighbourDown(
                         peer, random.any(List.of(DownReason.values())), random.any(List.of(false, true))));
             }
-            case 2 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));
-            case 3 -> self.handle(new RosterInput.TimerFired(timer(random)));
+            case 2 -> self.handle(roster -> roster.onProbeEnded(peer, random.nextBoolean()));
+            case 3 -> self.handle(roster -> roster.onTimer(timer(random)));
             case 4 -> {
                 running = random.nextInt(4) != 0;
-                self.handle(running ? new RosterInput.Start() : new RosterInput.Leave());
+                self.handle(running ? RosterReplica::start : RosterReplica::leave);
             }
             case 5 -> {
                 if (!self.recentlySeen.remove(peer)) {
@@ -89,7 +89,7 @@ class RosterReplicaFuzzTests {
                 roundTrip(new RosterBroadcast.Delta(List.of(entry(random), entry(random))))
                         .ifPresent(delta -> self.deliver(random.any(NODES), delta));
             default ->
-                self.handle(new RosterInput.Received(
+                self.handle(roster -> roster.onReceived(
                         peer,
                         DecoderContract.decoded(() -> hostile.message(lastSent))
                                 .flatMap(decoded -> decoded)

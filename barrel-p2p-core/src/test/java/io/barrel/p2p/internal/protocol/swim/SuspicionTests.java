@@ -36,7 +36,7 @@ class SuspicionTests extends RosterFixture {
     @EnumSource(value = DownReason.class, mode = EnumSource.Mode.EXCLUDE, names = "NODEDOWN")
     void churnOfTheActiveViewChangesNoStatus(DownReason reason) {
         know();
-        self.handle(new RosterInput.NeighbourDown(X, reason, false));
+        self.handle(roster -> roster.onNeighbourDown(X, reason, false));
         millis(30_000);
         assertThat(self.status(X)).isEqualTo(MemberStatus.ALIVE);
         assertThat(self.broadcastEntries()).isEmpty();
@@ -44,7 +44,7 @@ class SuspicionTests extends RosterFixture {
 
     @Test
     void lostLinkOfAnEarlierIncarnationAccusesNobody() {
-        self.handle(new RosterInput.Linked(X, INCARNATION - 1));
+        self.handle(roster -> roster.onLinked(X, INCARNATION - 1));
         know();
         self.lose(X);
         assertThat(self.broadcastEntries()).isEmpty();
@@ -54,7 +54,7 @@ class SuspicionTests extends RosterFixture {
     void peerThatIsLinkedAgainIsNotAccused() {
         know();
         self.linked.add(X);
-        self.handle(new RosterInput.NeighbourDown(X, DownReason.NODEDOWN, false));
+        self.handle(roster -> roster.onNeighbourDown(X, DownReason.NODEDOWN, false));
         assertThat(self.broadcastEntries()).isEmpty();
     }
 
