@@ -144,18 +144,18 @@ final class NodeExchange {
 
     /** A node is linked, directly or over others. */
     void onLinked(NodeId node, long incarnation, @Nullable Route over) {
-        relays.onLinked(node, over, context.now);
+        relays.onLinked(node, over);
         handle(new ExchangeInput.Linked(node, incarnation));
     }
 
     /** The link to a node was replaced by another. */
     void onLinkReplaced(NodeId node, long incarnation, @Nullable Route over) {
-        relays.onLinked(node, over, context.now);
+        relays.onLinked(node, over);
         handle(new ExchangeInput.LinkReplaced(node, incarnation));
     }
 
     void onUnlinked(NodeId node) {
-        relays.onUnlinked(node, context.now);
+        relays.onUnlinked(node);
         handle(new ExchangeInput.Unlinked(node));
     }
 

@@ -8,8 +8,6 @@ import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +33,7 @@ public final class RelayManager {
     /** The nodes that are linked over others, and how. */
     private final Map<NodeId, Route> relayed = new LinkedHashMap<>();
 
-    private final Deque<RouterInput> inputs = new ArrayDeque<>();
-    private boolean dispatching;
     private boolean renewing;
-    private long now;
 
     /** The state of an attempt to link to a node. */
     private static final class Attempt {
@@ -79,13 +74,12 @@ public final class RelayManager {
     }
 
     /** Whether packets of others used the link to a node recently. */
-    public boolean isInUse(NodeId node, long when) {
-        return packets.isInUse(node, when);
+    public boolean isInUse(NodeId node, long now) {
+        return packets.isInUse(node, now);
     }
 
     /** Links to a node, directly or over others. If neither works, the result is {@link RelayOutput.Unreachable}. */
-    public void connect(Peer peer, long when) {
-        now = when;
+    public void connect(Peer peer, long now) {
         if (attempts.containsKey(peer.node())) {
             return;
         }
@@ -109,8 +103,7 @@ public final class RelayManager {
      *
      * @param over the nodes in between; null if there are none
      */
-    public void onLinked(NodeId node, @Nullable Route over, long when) {
-        now = when;
+    public void onLinked(NodeId node, @Nullable Route over) {
         attempts.remove(node);
         if (over == null) {
             relayed.remove(node);
@@ -118,7 +111,7 @@ public final class RelayManager {
             relayed.put(node, over);
             renewLater();
         }
-        dispatch(new RouterInput.Connected(node, over == null));
+        router.onConnected(node, over == null);
     }
 
     /**
@@ -127,9 +120,8 @@ public final class RelayManager {
      * @param refused whether one of the two nodes refused the other
      * @param detail the reason, as human-readable text
      */
-    public void onConnectFailed(NodeId node, boolean refused, String detail, long when) {
-        now = when;
-        dispatch(new RouterInput.Connected(node, false));
+    public void onConnectFailed(NodeId node, boolean refused, String detail, long now) {
+        router.onConnected(node, false);
         Attempt attempt = attempts.get(node);
         if (attempt == null) {
             return;
@@ -137,7 +129,7 @@ public final class RelayManager {
         if (refused) {
             fail(node, detail);
         } else if (attempt.over != null) {
-            dispatch(new RouterInput.Broken(attempt.over));
+            router.onBroken(attempt.over);
             attempt.over = null;
             if (attempt.failure == null) {
                 effects.connect(attempt.peer);
@@ -146,7 +138,7 @@ public final class RelayManager {
             }
         } else if (attempt.failure == null) {
             attempt.failure = detail;
-            dispatch(new RouterInput.Find(node));
+            router.find(node, now);
         }
     }
 
@@ -163,10 +155,9 @@ public final class RelayManager {
     }
 
     /** A node is not linked any more. Links that went over it search for another route. */
-    public void onUnlinked(NodeId node, long when) {
-        now = when;
+    public void onUnlinked(NodeId node) {
         relayed.remove(node);
-        dispatch(new RouterInput.Connected(node, false));
+        router.onConnected(node, false);
         List.copyOf(relayed.values()).stream()
                 .filter(route -> route.first().equals(node))
                 .forEach(this::onRouteBroken);
@@ -174,15 +165,14 @@ public final class RelayManager {
 
     /** A route of this node does not work any more. */
     private void onRouteBroken(Route route) {
-        dispatch(new RouterInput.Broken(route));
+        router.onBroken(route);
         if (route.equals(relayed.get(route.target()))) {
             effects.emit(new RelayOutput.Abandon(route));
         }
     }
 
     /** Sends a packet of this node along a route. The buffer is used during this call only. */
-    public void send(Route route, ByteBuffer packet, long when) {
-        now = when;
+    public void send(Route route, ByteBuffer packet, long now) {
         packets.send(route, packet, now);
     }
 
@@ -191,26 +181,24 @@ public final class RelayManager {
      *
      * @throws MalformedInputException if it is invalid
      */
-    public void onReceived(NodeId from, RelayMessage message, long when) {
-        now = when;
+    public void onReceived(NodeId from, RelayMessage message, long now) {
         if (message instanceof RelayMessage.Packet packet) {
             packets.onReceived(from, packet, now);
         } else if (message instanceof RelayMessage.Lost lost) {
             packets.onReceived(from, lost);
         } else if (message instanceof RelayMessage.Request request) {
-            dispatch(new RouterInput.RequestReceived(from, request));
+            router.onRequest(from, request);
         } else if (message instanceof RelayMessage.Reply reply) {
-            dispatch(new RouterInput.ReplyReceived(from, reply));
+            router.onReply(from, reply, now);
         } else {
             throw new UnhandledCaseException(message);
         }
     }
 
     /** A timer fired. */
-    public void onTimer(RelayTimer timer, long when) {
-        now = when;
+    public void onTimer(RelayTimer timer, long now) {
         if (timer instanceof RouterTimer routerTimer) {
-            dispatch(new RouterInput.TimerFired(routerTimer));
+            router.onTimer(routerTimer, now);
         } else {
             renewing = false;
             relayed.keySet().forEach(node -> effects.emit(new RelayOutput.Renew(node)));
@@ -222,22 +210,6 @@ public final class RelayManager {
         if (!renewing && !relayed.isEmpty()) {
             renewing = true;
             effects.schedule(new RelayTimer.Renew(), config.cacheSweepPeriod().toMillis());
-        }
-    }
-
-    /** Inputs that result from handling another one are handled after the router has returned. */
-    private void dispatch(RouterInput input) {
-        inputs.add(input);
-        if (dispatching) {
-            return;
-        }
-        dispatching = true;
-        try {
-            for (RouterInput next = inputs.poll(); next != null; next = inputs.poll()) {
-                router.handle(next, now);
-            }
-        } finally {
-            dispatching = false;
         }
     }
 
@@ -275,7 +247,7 @@ public final class RelayManager {
         if (member.isPresent()) {
             effects.connect(member.get());
         } else {
-            dispatch(new RouterInput.Connected(node, false));
+            router.onConnected(node, false);
         }
     }
 }

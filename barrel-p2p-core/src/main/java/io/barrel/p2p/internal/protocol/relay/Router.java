@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.protocol.relay;
 
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.relay.RelayConfig;
@@ -21,7 +20,7 @@ import java.util.random.RandomGenerator;
  * cannot. Nodes that answer keep no state.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
- * must not call {@link #handle}.
+ * may only answer {@link RouterOutput.LinkNeeded}, which is the last thing that an input does.
  */
 final class Router {
 
@@ -44,7 +43,6 @@ final class Router {
     private final Map<NodeId, List<PendingRequest>> pendingRequests = new LinkedHashMap<>();
     private final Set<RouterTimer> scheduled = EnumSet.noneOf(RouterTimer.class);
     private int inFlight;
-    private long now;
 
     /** A route search of this node. */
     private static final class Search {
@@ -86,38 +84,18 @@ final class Router {
         return cache.get(target, at);
     }
 
+    /** A route does not work, or not any more. */
+    public void onBroken(Route route) {
+        cache.invalidate(route);
+    }
+
     /** Requests of others that are being handled, and routes that this node searches for. */
     int inFlight() {
         return inFlight + searches.size();
     }
 
-    /**
-     * Handles an event.
-     *
-     * @param input the event
-     * @param when the time, in milliseconds of a clock that never goes back
-     * @throws MalformedInputException if a message of another node is invalid
-     */
-    public void handle(RouterInput input, long when) {
-        now = when;
-        if (input instanceof RouterInput.Find find) {
-            find(find.target());
-        } else if (input instanceof RouterInput.RequestReceived asked) {
-            onRequest(asked.from(), asked.request());
-        } else if (input instanceof RouterInput.ReplyReceived reply) {
-            onReply(reply.from(), reply.reply());
-        } else if (input instanceof RouterInput.Connected connected) {
-            onConnected(connected.node(), connected.linked());
-        } else if (input instanceof RouterInput.Broken broken) {
-            cache.invalidate(broken.route());
-        } else if (input instanceof RouterInput.TimerFired fired) {
-            onTimer(fired.timer());
-        } else {
-            throw new UnhandledCaseException(input);
-        }
-    }
-
-    private void find(NodeId target) {
+    /** This node needs a route to a node; answered by {@code Found} or {@code NotFound}. */
+    public void find(NodeId target, long now) {
         if (searches.containsKey(target)) {
             return;
         }
@@ -145,7 +123,8 @@ final class Router {
         return chosen;
     }
 
-    private void onRequest(NodeId from, RelayMessage.Request request) {
+    /** Another node asks for a route. Throws {@link MalformedInputException} if the request is invalid. */
+    public void onRequest(NodeId from, RelayMessage.Request request) {
         List<NodeId> visited = request.visited();
         if (!visited.get(visited.size() - 1).equals(from)) {
             throw new MalformedInputException(from + " passes on a request under the name of another node");
@@ -174,7 +153,8 @@ final class Router {
         }
     }
 
-    private void onConnected(NodeId node, boolean linked) {
+    /** An attempt to link to a node directly has ended. */
+    public void onConnected(NodeId node, boolean linked) {
         List<PendingRequest> waiting = pendingRequests.remove(node);
         if (waiting == null) {
             return;
@@ -214,7 +194,8 @@ final class Router {
         effects.send(from, new RelayMessage.Reply(request.id(), fits, path));
     }
 
-    private void onReply(NodeId from, RelayMessage.Reply reply) {
+    /** Another node answers a request for a route. Throws {@link MalformedInputException} if that is invalid. */
+    public void onReply(NodeId from, RelayMessage.Reply reply, long now) {
         int position = reply.path().indexOf(self);
         if (position < 0
                 || position + 1 >= reply.path().size()
@@ -250,10 +231,11 @@ final class Router {
         effects.emit(new RouterOutput.NotFound(target));
     }
 
-    private void onTimer(RouterTimer timer) {
+    /** A timer fired. */
+    public void onTimer(RouterTimer timer, long now) {
         scheduled.remove(timer);
         switch (timer) {
-            case EXPIRE -> expire();
+            case EXPIRE -> expire(now);
             case SWEEP -> {
                 cache.sweep(now);
                 if (!cache.isEmpty()) {
@@ -263,7 +245,7 @@ final class Router {
         }
     }
 
-    private void expire() {
+    private void expire(long now) {
         List<NodeId> expired = new ArrayList<>();
         long next = Long.MAX_VALUE;
         for (Map.Entry<NodeId, Search> search : searches.entrySet()) {

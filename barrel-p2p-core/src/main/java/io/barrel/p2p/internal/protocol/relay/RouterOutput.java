@@ -6,7 +6,7 @@ import io.barrel.p2p.wire.NodeId;
 /** An action that a {@link Router} asks for. */
 sealed interface RouterOutput {
 
-    /** Link to a node directly, not over others; answered by {@code Connected}. */
+    /** Link to a node directly, not over others; answered by {@link Router#onConnected}. */
     record LinkNeeded(NodeId node) implements RouterOutput {}
 
     /** A route was found. */

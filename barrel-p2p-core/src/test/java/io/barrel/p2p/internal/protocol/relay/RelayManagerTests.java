@@ -56,7 +56,7 @@ class RelayManagerTests {
         relays.connect(FAR, 0);
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
         reply(true);
-        relays.onLinked(FAR.node(), ROUTE, 0);
+        relays.onLinked(FAR.node(), ROUTE);
         outputs.clear();
     }
 
@@ -68,7 +68,7 @@ class RelayManagerTests {
         reply(true);
 
         assertThat(taken()).containsExactly(new RelayOutput.ConnectOver(FAR, ROUTE, "nothing answered"));
-        relays.onLinked(FAR.node(), ROUTE, 0);
+        relays.onLinked(FAR.node(), ROUTE);
         assertThat(relays.isRelayed(FAR.node())).isTrue();
     }
 
@@ -93,7 +93,7 @@ class RelayManagerTests {
     @Test
     void knownRouteIsTriedFirstAndThenADirectPath() {
         linkOverTheNeighbour();
-        relays.onUnlinked(FAR.node(), 0);
+        relays.onUnlinked(FAR.node());
         relays.connect(FAR, 0);
         assertThat(taken()).containsExactly(new RelayOutput.ConnectOver(FAR, ROUTE, null));
 
@@ -107,7 +107,7 @@ class RelayManagerTests {
         linkOverTheNeighbour();
         nodes.linked.remove(NEIGHBOUR);
 
-        relays.onUnlinked(NEIGHBOUR, 0);
+        relays.onUnlinked(NEIGHBOUR);
 
         assertThat(taken()).containsExactly(new RelayOutput.Abandon(ROUTE));
     }
@@ -121,7 +121,7 @@ class RelayManagerTests {
                 .hasAtLeastOneElementOfType(RecordingEffects.Schedule.class);
         outputs.clear();
 
-        relays.onLinked(FAR.node(), null, 60_000);
+        relays.onLinked(FAR.node(), null);
         relays.onTimer(new RelayTimer.Renew(), 120_000);
 
         assertThat(outputs).isEmpty();
@@ -133,7 +133,7 @@ class RelayManagerTests {
         relays.onReceived(NEIGHBOUR, new RelayMessage.Request(7, FAR.node(), 3, List.of(NEIGHBOUR)), 0);
         assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
 
-        relays.onLinked(FAR.node(), null, 0);
+        relays.onLinked(FAR.node(), null);
 
         assertThat(taken())
                 .containsExactly(new RecordingEffects.Send(

@@ -34,6 +34,7 @@ class RouterFuzzTests implements RouterPorts {
     private final Set<NodeId> targets = new HashSet<>();
     private final Map<NodeId, Long> ids = new HashMap<>();
     private final List<Object> outputs = new ArrayList<>();
+    private long now;
 
     @Override
     public boolean isLinked(NodeId node) {
@@ -53,44 +54,47 @@ class RouterFuzzTests implements RouterPorts {
 
     private void play(FuzzedRandom random) {
         Router router = new Router(SELF, CONFIG, this, random, new RecordingEffects<>(outputs::add));
-        long now = 0;
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(20_000) : 0;
             NodeId peer = random.any(PEERS);
-            RouterInput input = switch (random.nextInt(8)) {
+            switch (random.nextInt(8)) {
                 case 0 -> {
                     linked.add(peer);
-                    yield new RouterInput.Connected(peer, random.nextBoolean());
+                    router.onConnected(peer, random.nextBoolean());
                 }
                 case 1 -> {
                     linked.remove(peer);
-                    yield new RouterInput.Connected(peer, false);
+                    router.onConnected(peer, false);
                 }
-                case 2 -> new RouterInput.Find(peer);
-                case 3 -> new RouterInput.TimerFired(random.any(List.of(RouterTimer.values())));
-                case 4, 5 -> new RouterInput.RequestReceived(peer, decodable(request(random, peer)));
-                default -> new RouterInput.ReplyReceived(peer, reply(random, peer));
-            };
-            if (input instanceof RouterInput.Find find) {
-                targets.add(find.target());
+                case 2 -> {
+                    targets.add(peer);
+                    router.find(peer, now);
+                }
+                case 3 -> router.onTimer(random.any(List.of(RouterTimer.values())), now);
+                case 4, 5 -> receive(() -> router.onRequest(peer, decodable(request(random, peer))));
+                default -> receive(() -> router.onReply(peer, reply(random, peer), now));
             }
-            handle(router, input, now);
+            checkOutputs();
             assertThat(router.inFlight()).isLessThanOrEqualTo(2 * CONFIG.maxInFlight());
         }
         linked.clear();
-        PEERS.forEach(peer -> handle(router, new RouterInput.Connected(peer, false), Long.MAX_VALUE / 2));
-        handle(router, new RouterInput.Connected(SELF, false), Long.MAX_VALUE / 2);
-        handle(router, new RouterInput.TimerFired(RouterTimer.EXPIRE), Long.MAX_VALUE / 2);
+        PEERS.forEach(peer -> router.onConnected(peer, false));
+        router.onConnected(SELF, false);
+        router.onTimer(RouterTimer.EXPIRE, Long.MAX_VALUE / 2);
+        checkOutputs();
         assertThat(router.inFlight()).isZero();
         assertThat(targets).as("searches without an end").isEmpty();
     }
 
-    private void handle(Router router, RouterInput input, long now) {
+    private static void receive(Runnable message) {
         try {
-            router.handle(input, now);
+            message.run();
         } catch (MalformedInputException e) {
-            assertThat(input).isInstanceOfAny(RouterInput.RequestReceived.class, RouterInput.ReplyReceived.class);
+            // The router may refuse what a peer sends.
         }
+    }
+
+    private void checkOutputs() {
         List<Object> done = List.copyOf(outputs);
         outputs.clear();
         for (Object output : done) {

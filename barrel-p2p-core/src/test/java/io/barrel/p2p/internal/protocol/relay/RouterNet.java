@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Routers whose messages arrive in order, at once; who can reach whom, and who is linked with whom, is up to tests. */
 final class RouterNet {
@@ -84,11 +85,11 @@ final class RouterNet {
     }
 
     void find(String from, String target) {
-        feed(node(from), new RouterInput.Find(node(target)));
+        feed(node(from), router -> router.find(node(target), now));
     }
 
-    void feed(NodeId node, RouterInput input) {
-        steps.add(() -> router(node).handle(input, now));
+    void feed(NodeId node, Consumer<Router> input) {
+        steps.add(() -> input.accept(router(node)));
         if (running) {
             return;
         }
@@ -113,7 +114,7 @@ final class RouterNet {
                 if (reached) {
                     links.add(Set.of(at, connect.node()));
                 }
-                feed(at, new RouterInput.Connected(connect.node(), reached));
+                feed(at, router -> router.onConnected(connect.node(), reached));
             }
         } else if (output instanceof RouterOutput.Found hit) {
             found.add(hit.route());
@@ -131,9 +132,9 @@ final class RouterNet {
             return;
         }
         if (send.message() instanceof RelayMessage.Request request) {
-            feed(send.to(), new RouterInput.RequestReceived(from, request));
+            feed(send.to(), router -> router.onRequest(from, request));
         } else if (send.message() instanceof RelayMessage.Reply reply) {
-            feed(send.to(), new RouterInput.ReplyReceived(from, reply));
+            feed(send.to(), router -> router.onReply(from, reply, now));
         }
     }
 

@@ -99,7 +99,7 @@ class RouterTests {
         assertThat(net.notFound).isEmpty();
 
         net.now += Router.SEARCH_TIMEOUT_MILLIS;
-        net.feed(node("a"), new RouterInput.TimerFired(RouterTimer.EXPIRE));
+        net.feed(node("a"), router -> router.onTimer(RouterTimer.EXPIRE, net.now));
 
         assertThat(net.notFound).containsExactly(node("b"));
         assertThat(net.router("a").inFlight()).isZero();
@@ -112,10 +112,10 @@ class RouterTests {
         net.dialsEnd = false;
         net.find("a", "b");
         net.now += Router.SEARCH_TIMEOUT_MILLIS;
-        net.feed(node("a"), new RouterInput.TimerFired(RouterTimer.EXPIRE));
+        net.feed(node("a"), router -> router.onTimer(RouterTimer.EXPIRE, net.now));
 
         net.link("r", "b");
-        net.feed(node("r"), new RouterInput.Connected(node("b"), true));
+        net.feed(node("r"), router -> router.onConnected(node("b"), true));
 
         assertThat(net.found).isEmpty();
         assertThat(net.notFound).hasSize(1);
@@ -146,7 +146,7 @@ class RouterTests {
         assertThat(net.router("a").cachedRoute(node("b"), sweep - 1)).isPresent();
         assertThat(net.router("a").cachedRoute(node("b"), sweep)).isEmpty();
 
-        net.feed(node("a"), new RouterInput.Broken(net.found.get(0)));
+        net.feed(node("a"), router -> router.onBroken(net.found.get(0)));
         assertThat(net.router("a").cachedRoute(node("b"), 0)).isEmpty();
     }
 
@@ -159,7 +159,7 @@ class RouterTests {
         net.find("a", "b");
         net.feed(
                 node("r"),
-                new RouterInput.RequestReceived(
+                router -> router.onRequest(
                         node("a"), new RelayMessage.Request(7, node("c"), 5, List.of(node("a")))));
 
         assertThat(net.dropped).containsExactly(node("a"));
@@ -172,7 +172,7 @@ class RouterTests {
         RelayMessage.Request forged = new RelayMessage.Request(1, node("b"), 5, List.of(node("x")));
 
         assertThatExceptionOfType(MalformedInputException.class)
-                .isThrownBy(() -> net.feed(node("r"), new RouterInput.RequestReceived(node("a"), forged)));
+                .isThrownBy(() -> net.feed(node("r"), router -> router.onRequest(node("a"), forged)));
     }
 
     /** An honest node that passed it on, or answered it, would be dropped by the next: a message names seven nodes. */
@@ -183,7 +183,7 @@ class RouterTests {
         net.link("r", "b");
         List<NodeId> six = List.of(node("1"), node("2"), node("3"), node("4"), node("5"), node("a"));
 
-        net.feed(node("r"), new RouterInput.RequestReceived(node("a"), new RelayMessage.Request(1, node("c"), 5, six)));
+        net.feed(node("r"), router -> router.onRequest(node("a"), new RelayMessage.Request(1, node("c"), 5, six)));
 
         assertThat(net.sent).isNotEmpty().allSatisfy(message -> {
             assertThat(message).isInstanceOf(RelayMessage.Reply.class);
@@ -199,6 +199,6 @@ class RouterTests {
         assertThatExceptionOfType(MalformedInputException.class)
                 .isThrownBy(() -> net.feed(
                         node("a"),
-                        new RouterInput.ReplyReceived(node("r"), new RelayMessage.Reply(1, true, elsewhere))));
+                        router -> router.onReply(node("r"), new RelayMessage.Reply(1, true, elsewhere), net.now)));
     }
 }
