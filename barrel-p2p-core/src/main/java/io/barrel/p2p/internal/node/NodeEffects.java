@@ -3,38 +3,23 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
-import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.IoEffects;
-import io.barrel.p2p.internal.protocol.ProtocolMessage;
-import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.relay.RelayEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import java.nio.ByteBuffer;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@link NodeMachine} asks of its driver. Each output is a method without a default, so that neither the
  * real nor the simulated driver compiles without it. No method may block or call the machine.
  */
-public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
-
-    /** What is dropped if too much of it is in flight. */
-    enum Dropped {
-        /** The request of another node for a route. */
-        ROUTE_REQUEST,
-        /** A packet relayed by this node. */
-        PACKET,
-        /** A message without a reply, to a node that is linked over others. */
-        CAST
-    }
+public interface NodeEffects extends RelayEffects {
 
     MessageEffects messages();
 
@@ -81,18 +66,6 @@ public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
     /** Sends a keep-alive over the link to a member. */
     void ping(NodeId peer);
 
-    /** Links to a node over others; {@code failure} says why it cannot be dialled, if that was found out just now. */
-    void connectOver(Peer peer, Route route, @Nullable String failure);
-
-    /** Dials a node directly that is linked over others. */
-    void renew(NodeId peer);
-
-    /** Ends the link over a route that no longer works. */
-    void abandon(Route route);
-
-    /** A packet for this node came over others; the route leads back to its origin. */
-    void onRelayedPacket(Route back, ByteBuffer packet);
-
     /** This node continues with a later incarnation, which must be written to disk. */
     void adoptIncarnation(long incarnation);
 
@@ -119,6 +92,4 @@ public interface NodeEffects extends IoEffects<ProtocolMessage, ProtocolTimer> {
 
     /** A node violates the protocol: its link must end. */
     void onViolation(NodeId peer, String detail);
-
-    void onDropped(Dropped dropped);
 }

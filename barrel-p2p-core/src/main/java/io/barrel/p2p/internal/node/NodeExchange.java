@@ -1,13 +1,12 @@
 package io.barrel.p2p.internal.node;
 
-import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayEffects;
 import io.barrel.p2p.internal.protocol.relay.RelayManager;
 import io.barrel.p2p.internal.protocol.relay.RelayMessage;
-import io.barrel.p2p.internal.protocol.relay.RelayOutput;
 import io.barrel.p2p.internal.protocol.relay.RelayPorts;
 import io.barrel.p2p.internal.protocol.relay.RelayTimer;
 import io.barrel.p2p.internal.protocol.rpc.Exchange;
@@ -69,7 +68,8 @@ final class NodeExchange {
                 context.settings.relay(),
                 new OfRelays(neighbours),
                 context.ports.random(),
-                context.effects.nested(this::apply));
+                context.effects,
+                this::onUnreachable);
     }
 
     /** Whether an input concerns only messages, so that the other protocols need not handle it. */
@@ -121,7 +121,7 @@ final class NodeExchange {
         if (call.wantsReply() || call.messageCount() > 1 || !relays.isRelayed(call.to()) || casts.tryAcquire(call)) {
             return true;
         }
-        context.effects.onDropped(NodeEffects.Dropped.CAST);
+        context.effects.onDropped(RelayEffects.Dropped.CAST);
         String detail = maxCasts + " messages are already being relayed to it through other nodes";
         context.effects
                 .messages()
@@ -201,27 +201,8 @@ final class NodeExchange {
         enqueue(new ExchangeInput.ConnectFailed(node, failure, detail));
     }
 
-    private void apply(RelayOutput output) {
-        if (output instanceof RelayOutput.Arrived arrived) {
-            context.effects.onRelayedPacket(arrived.back(), arrived.packet());
-        } else if (output instanceof RelayOutput.ConnectOver connect) {
-            context.effects.connectOver(connect.peer(), connect.route(), connect.failure());
-        } else if (output instanceof RelayOutput.Renew renew) {
-            context.effects.renew(renew.node());
-        } else if (output instanceof RelayOutput.Abandon abandon) {
-            context.effects.abandon(abandon.route());
-        } else if (output instanceof RelayOutput.Unreachable unreachable) {
-            failConnect(
-                    unreachable.node(),
-                    MessagingFailure.UNREACHABLE,
-                    "the node cannot be reached: " + unreachable.detail());
-        } else if (output instanceof RelayOutput.RequestDropped) {
-            context.effects.onDropped(NodeEffects.Dropped.ROUTE_REQUEST);
-        } else if (output instanceof RelayOutput.PacketDropped) {
-            context.effects.onDropped(NodeEffects.Dropped.PACKET);
-        } else {
-            throw new UnhandledCaseException(output);
-        }
+    private void onUnreachable(NodeId node, String detail) {
+        failConnect(node, MessagingFailure.UNREACHABLE, "the node cannot be reached: " + detail);
     }
 
     /** Passes an input that results from an effect to the exchange, after that has returned. */

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.protocol.relay;
 
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -20,7 +19,7 @@ final class PacketRelay {
 
     private final NodeId self;
     private final RelayPorts ports;
-    private final Effects<RelayMessage, RelayTimer, RelayOutput> effects;
+    private final RelayEffects effects;
     private final Consumer<Route> onBroken;
     private final Map<NodeId, Long> lastForwardedAt = new HashMap<>();
     private long now;
@@ -31,11 +30,7 @@ final class PacketRelay {
      *
      * @param onBroken called with a route of this node that does not work any more
      */
-    PacketRelay(
-            NodeId self,
-            RelayPorts ports,
-            Effects<RelayMessage, RelayTimer, RelayOutput> effects,
-            Consumer<Route> onBroken) {
+    PacketRelay(NodeId self, RelayPorts ports, RelayEffects effects, Consumer<Route> onBroken) {
         this.self = self;
         this.ports = ports;
         this.effects = effects;
@@ -61,7 +56,7 @@ final class PacketRelay {
         int position = packet.position();
         check(route, position, position - 1, from);
         if (position == route.nodes().size() - 1) {
-            effects.emit(new RelayOutput.Arrived(route.reversed(), packet.packet()));
+            effects.onRelayedPacket(route.reversed(), packet.packet());
         } else if (forward(new RelayMessage.Packet(route, position + 1, packet.packet()))) {
             markUsed(from);
         } else {
@@ -97,7 +92,7 @@ final class PacketRelay {
     private boolean forward(RelayMessage.Packet packet) {
         NodeId next = packet.route().nodes().get(packet.position());
         if (!ports.isLinked(next)) {
-            effects.emit(new RelayOutput.PacketDropped());
+            effects.onDropped(RelayEffects.Dropped.PACKET);
             return false;
         }
         int lane = Math.floorMod(
@@ -108,7 +103,7 @@ final class PacketRelay {
             markUsed(next);
             effects.send(next, lane, packet);
         } else {
-            effects.emit(new RelayOutput.PacketDropped());
+            effects.onDropped(RelayEffects.Dropped.PACKET);
         }
         return true;
     }

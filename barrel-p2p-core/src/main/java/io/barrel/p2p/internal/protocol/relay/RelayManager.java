@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.protocol.relay;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,8 @@ public final class RelayManager {
 
     private final RelayConfig config;
     private final RelayPorts ports;
-    private final Effects<RelayMessage, RelayTimer, RelayOutput> effects;
+    private final RelayEffects effects;
+    private final BiConsumer<NodeId, String> unreachable;
     private final Router router;
     private final PacketRelay packets;
     private final Map<NodeId, Attempt> attempts = new HashMap<>();
@@ -54,16 +55,19 @@ public final class RelayManager {
      * Creates a manager without links over other nodes.
      *
      * @param effects through which it acts
+     * @param unreachable takes a node that can be linked neither directly nor over others, with the reason
      */
     public RelayManager(
             NodeId self,
             RelayConfig config,
             RelayPorts ports,
             RandomGenerator random,
-            Effects<RelayMessage, RelayTimer, RelayOutput> effects) {
+            RelayEffects effects,
+            BiConsumer<NodeId, String> unreachable) {
         this.config = config;
         this.ports = ports;
         this.effects = effects;
+        this.unreachable = unreachable;
         this.router = new Router(self, config, ports, random, effects.nested(this::apply));
         this.packets = new PacketRelay(self, ports, effects, this::onRouteBroken);
     }
@@ -78,7 +82,7 @@ public final class RelayManager {
         return packets.isInUse(node, now);
     }
 
-    /** Links to a node, directly or over others. If neither works, the result is {@link RelayOutput.Unreachable}. */
+    /** Links to a node, directly or over others. If neither works, it is reported as unreachable. */
     public void connect(Peer peer, long now) {
         if (attempts.containsKey(peer.node())) {
             return;
@@ -95,7 +99,7 @@ public final class RelayManager {
 
     private void connectOver(Attempt attempt, Route route, @Nullable String failure) {
         attempt.over = route;
-        effects.emit(new RelayOutput.ConnectOver(attempt.peer, route, failure));
+        effects.connectOver(attempt.peer, route, failure);
     }
 
     /**
@@ -142,7 +146,7 @@ public final class RelayManager {
         }
     }
 
-    /** Ends the attempt to link to a node, if there is one, as {@link RelayOutput.Unreachable}. */
+    /** Ends the attempt to link to a node, if there is one, and reports it as unreachable. */
     public void abandon(NodeId node, String detail) {
         if (attempts.containsKey(node)) {
             fail(node, detail);
@@ -151,7 +155,7 @@ public final class RelayManager {
 
     private void fail(NodeId node, String detail) {
         attempts.remove(node);
-        effects.emit(new RelayOutput.Unreachable(node, detail));
+        unreachable.accept(node, detail);
     }
 
     /** A node is not linked any more. Links that went over it search for another route. */
@@ -167,7 +171,7 @@ public final class RelayManager {
     private void onRouteBroken(Route route) {
         router.onBroken(route);
         if (route.equals(relayed.get(route.target()))) {
-            effects.emit(new RelayOutput.Abandon(route));
+            effects.abandon(route);
         }
     }
 
@@ -201,7 +205,7 @@ public final class RelayManager {
             router.onTimer(routerTimer, now);
         } else {
             renewing = false;
-            relayed.keySet().forEach(node -> effects.emit(new RelayOutput.Renew(node)));
+            relayed.keySet().forEach(effects::renew);
             renewLater();
         }
     }
@@ -221,7 +225,7 @@ public final class RelayManager {
         } else if (output instanceof RouterOutput.NotFound notFound) {
             onRouteNotFound(notFound.target());
         } else if (output instanceof RouterOutput.Dropped) {
-            effects.emit(new RelayOutput.RequestDropped());
+            effects.onDropped(RelayEffects.Dropped.ROUTE_REQUEST);
         } else {
             throw new UnhandledCaseException(output);
         }

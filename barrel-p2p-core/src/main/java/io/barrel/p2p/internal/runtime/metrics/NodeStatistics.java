@@ -10,13 +10,13 @@ import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Protocols;
-import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayEffects;
 import io.barrel.p2p.internal.protocol.relay.RelayMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
@@ -206,7 +206,7 @@ public final class NodeStatistics {
     }
 
     /** Counts something that was dropped because too much of it was in flight. */
-    public void count(NodeEffects.Dropped dropped) {
+    public void count(RelayEffects.Dropped dropped) {
         (switch (dropped) {
                     case ROUTE_REQUEST -> routeRequestsDropped;
                     case PACKET -> packetsDropped;

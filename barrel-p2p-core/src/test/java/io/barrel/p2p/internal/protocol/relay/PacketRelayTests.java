@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.relay;
 
+import static io.barrel.p2p.internal.protocol.relay.StubRelayPorts.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -26,7 +27,7 @@ class PacketRelayTests {
     private PacketRelay relay = relayOf(R);
 
     private PacketRelay relayOf(NodeId self) {
-        return new PacketRelay(self, nodes, new RecordingEffects<>(outputs::add), broken::add);
+        return new PacketRelay(self, nodes, StubRelayPorts.effects(outputs), broken::add);
     }
 
     @Test
@@ -48,7 +49,7 @@ class PacketRelayTests {
 
         relay.onReceived(R, new RelayMessage.Packet(ROUTE, 2, PACKET), 0);
 
-        assertThat(outputs).containsExactly(new RelayOutput.Arrived(new Route(List.of(B, R, A)), PACKET));
+        assertThat(outputs).containsExactly(call("onRelayedPacket", new Route(List.of(B, R, A)), PACKET));
     }
 
     @Test
@@ -59,7 +60,8 @@ class PacketRelayTests {
 
         assertThat(outputs)
                 .containsExactly(
-                        new RelayOutput.PacketDropped(), new RecordingEffects.Send(A, new RelayMessage.Lost(ROUTE, 0)));
+                        call("onDropped", RelayEffects.Dropped.PACKET),
+                        new RecordingEffects.Send(A, new RelayMessage.Lost(ROUTE, 0)));
     }
 
     @Test
@@ -69,7 +71,7 @@ class PacketRelayTests {
 
         relay.onReceived(A, new RelayMessage.Packet(ROUTE, 1, PACKET), 0);
 
-        assertThat(outputs).containsExactly(new RelayOutput.PacketDropped());
+        assertThat(outputs).containsExactly(call("onDropped", RelayEffects.Dropped.PACKET));
     }
 
     @Test

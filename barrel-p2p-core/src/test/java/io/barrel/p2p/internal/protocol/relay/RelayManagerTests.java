@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.relay;
 
+import static io.barrel.p2p.internal.protocol.relay.StubRelayPorts.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.framing.Route;
@@ -25,7 +26,12 @@ class RelayManagerTests {
     private final StubRelayPorts nodes = new StubRelayPorts(FAR);
     private final List<Object> outputs = new ArrayList<>();
     private final RelayManager relays = new RelayManager(
-            SELF, RelayConfig.DEFAULT, nodes, new SplittableRandom(5), new RecordingEffects<>(outputs::add));
+            SELF,
+            RelayConfig.DEFAULT,
+            nodes,
+            new SplittableRandom(5),
+            StubRelayPorts.effects(outputs),
+            (node, detail) -> outputs.add(call("unreachable", node, detail)));
 
     @BeforeEach
     void linkTheNeighbour() {
@@ -67,7 +73,7 @@ class RelayManagerTests {
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
         reply(true);
 
-        assertThat(taken()).containsExactly(new RelayOutput.ConnectOver(FAR, ROUTE, "nothing answered"));
+        assertThat(taken()).containsExactly(call("connectOver", FAR, ROUTE, "nothing answered"));
         relays.onLinked(FAR.node(), ROUTE);
         assertThat(relays.isRelayed(FAR.node())).isTrue();
     }
@@ -78,7 +84,7 @@ class RelayManagerTests {
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
         reply(false);
 
-        assertThat(taken()).containsExactly(new RelayOutput.Unreachable(FAR.node(), "nothing answered"));
+        assertThat(taken()).containsExactly(call("unreachable", FAR.node(), "nothing answered"));
     }
 
     @Test
@@ -87,7 +93,7 @@ class RelayManagerTests {
         taken();
         relays.onConnectFailed(FAR.node(), true, "revoked", 0);
 
-        assertThat(taken()).containsExactly(new RelayOutput.Unreachable(FAR.node(), "revoked"));
+        assertThat(taken()).containsExactly(call("unreachable", FAR.node(), "revoked"));
     }
 
     @Test
@@ -95,7 +101,7 @@ class RelayManagerTests {
         linkOverTheNeighbour();
         relays.onUnlinked(FAR.node());
         relays.connect(FAR, 0);
-        assertThat(taken()).containsExactly(new RelayOutput.ConnectOver(FAR, ROUTE, null));
+        assertThat(taken()).containsExactly(call("connectOver", FAR, ROUTE, null));
 
         relays.onConnectFailed(FAR.node(), false, "too late", 0);
 
@@ -109,7 +115,7 @@ class RelayManagerTests {
 
         relays.onUnlinked(NEIGHBOUR);
 
-        assertThat(taken()).containsExactly(new RelayOutput.Abandon(ROUTE));
+        assertThat(taken()).containsExactly(call("abandon", ROUTE));
     }
 
     @Test
@@ -117,7 +123,7 @@ class RelayManagerTests {
         linkOverTheNeighbour();
         relays.onTimer(new RelayTimer.Renew(), 60_000);
         assertThat(outputs)
-                .contains(new RelayOutput.Renew(FAR.node()))
+                .contains(call("renew", FAR.node()))
                 .hasAtLeastOneElementOfType(RecordingEffects.Schedule.class);
         outputs.clear();
 
