@@ -2,9 +2,9 @@ package io.barrel.p2p.internal.protocol.hyparview;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.MembershipProto;
 import io.barrel.p2p.internal.base.proto.SessionProto;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -126,12 +126,8 @@ public final class MembershipCodec {
      */
     public static Optional<MembershipMessage> decode(ByteBuffer payload) {
         Bounds.atMost("bytes of a membership message", payload.remaining(), MAX_BYTES);
-        MembershipProto.MembershipMessage from;
-        try {
-            from = MembershipProto.MembershipMessage.parseFrom(payload.duplicate());
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a membership message: " + e.getMessage(), e);
-        }
+        MembershipProto.MembershipMessage from = Protobufs.parse(
+                "a membership message", () -> MembershipProto.MembershipMessage.parseFrom(payload.duplicate()));
         return switch (from.getBodyCase()) {
             case JOIN -> Optional.of(new MembershipMessage.Join(from.getJoin().getEdge()));
             case FORWARD_JOIN -> Optional.of(decode(from.getForwardJoin()));

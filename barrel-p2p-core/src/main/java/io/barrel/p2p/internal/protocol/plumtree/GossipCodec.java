@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.FrameHeaders;
 import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.GossipProto;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
@@ -12,7 +13,6 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -100,16 +100,10 @@ public final class GossipCodec {
             throw new MalformedInputException("a gossip frame begins with " + PREFIX + " bytes");
         }
         long edge = from.getLong();
-        GossipProto.GossipHeader header = parse(FrameHeaders.read(from, "a gossip header", MAX_HEADER));
+        ByteBuffer encoded = FrameHeaders.read(from, "a gossip header", MAX_HEADER);
+        GossipProto.GossipHeader header =
+                Protobufs.parse("a gossip header", () -> GossipProto.GossipHeader.parseFrom(encoded));
         return message(header, from).map(message -> new GossipFrame(edge, message));
-    }
-
-    private static GossipProto.GossipHeader parse(ByteBuffer header) {
-        try {
-            return GossipProto.GossipHeader.parseFrom(header);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a gossip header: " + e.getMessage(), e);
-        }
     }
 
     private static Optional<GossipMessage> message(GossipProto.GossipHeader header, ByteBuffer rest) {

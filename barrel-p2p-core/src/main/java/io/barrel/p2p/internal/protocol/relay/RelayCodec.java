@@ -3,13 +3,13 @@ package io.barrel.p2p.internal.protocol.relay;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.FrameHeaders;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.base.proto.RelayProto.RelayHeader;
 import io.barrel.p2p.internal.base.proto.RelayProto.RelayedPacket;
 import io.barrel.p2p.internal.base.proto.RelayProto.RouteLost;
 import io.barrel.p2p.internal.base.proto.RelayProto.RouteReply;
 import io.barrel.p2p.internal.base.proto.RelayProto.RouteRequest;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -81,7 +81,8 @@ public final class RelayCodec {
      */
     public static Optional<RelayMessage> decode(ByteBuffer bytes) {
         ByteBuffer from = bytes.duplicate();
-        RelayHeader header = parse(FrameHeaders.read(from, "a relay's header", MAX_HEADER));
+        ByteBuffer encoded = FrameHeaders.read(from, "a relay's header", MAX_HEADER);
+        RelayHeader header = Protobufs.parse("a relay's header", () -> RelayHeader.parseFrom(encoded));
         return switch (header.getMessageCase()) {
             case PACKET -> Optional.of(packet(header.getPacket(), from));
             case REQUEST -> Optional.of(request(header.getRequest()));
@@ -93,14 +94,6 @@ public final class RelayCodec {
             }
             case MESSAGE_NOT_SET -> Optional.empty();
         };
-    }
-
-    private static RelayHeader parse(ByteBuffer header) {
-        try {
-            return RelayHeader.parseFrom(header);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a relay's header: " + e.getMessage(), e);
-        }
     }
 
     private static RelayMessage packet(RelayedPacket packet, ByteBuffer rest) {

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ReplicaProto;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Compare;
@@ -18,7 +19,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Range;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -189,12 +189,8 @@ public final class ReplicaCodec {
      */
     public static Optional<ReplicaFrame> decode(ByteBuffer payload) {
         Bounds.atMost("bytes of a replica message", payload.remaining(), MAX_BYTES);
-        ReplicaProto.ReplicaMessage from;
-        try {
-            from = ReplicaProto.ReplicaMessage.parseFrom(payload.duplicate());
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a replica message: " + e.getMessage(), e);
-        }
+        ReplicaProto.ReplicaMessage from =
+                Protobufs.parse("a replica message", () -> ReplicaProto.ReplicaMessage.parseFrom(payload.duplicate()));
         ReplicaMessage message = message(from);
         return message == null
                 ? Optional.empty()
@@ -355,12 +351,9 @@ public final class ReplicaCodec {
      */
     public static List<ReplicaEntry> decodeEntries(ByteBuffer payload) {
         Bounds.atMost("bytes of entries", payload.remaining(), MAX_DELTA_BYTES);
-        try {
-            return entries(
-                    ReplicaProto.ReplicaEntries.parseFrom(payload.duplicate()).getEntriesList());
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not entries of a replica: " + e.getMessage(), e);
-        }
+        ReplicaProto.ReplicaEntries from = Protobufs.parse(
+                "entries of a replica", () -> ReplicaProto.ReplicaEntries.parseFrom(payload.duplicate()));
+        return entries(from.getEntriesList());
     }
 
     private static void atLeastOne(String what, int found) {

@@ -4,6 +4,7 @@ import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.RosterProto;
 import io.barrel.p2p.internal.base.proto.SessionProto;
@@ -11,7 +12,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -103,7 +103,7 @@ public final class RosterCodec {
         if (bytes.size() > MAX_VALUE) {
             throw new MalformedInputException("at most " + MAX_VALUE + " bytes of a member, found " + bytes.size());
         }
-        RosterProto.MemberValue value = parse(bytes);
+        RosterProto.MemberValue value = Protobufs.parse("a member", () -> RosterProto.MemberValue.parseFrom(bytes));
         ByteBuffer version = entry.version().asReadOnlyByteBuffer();
         long incarnation = version.getLong();
         long refutation = Integer.toUnsignedLong(version.getInt());
@@ -129,14 +129,6 @@ public final class RosterCodec {
                 value.getVersion().isEmpty() ? null : value.getVersion(),
                 accused && value.getPortClosed(),
                 value.getPrunes());
-    }
-
-    private static RosterProto.MemberValue parse(ByteString bytes) {
-        try {
-            return RosterProto.MemberValue.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a member: " + e.getMessage(), e);
-        }
     }
 
     private static Map<String, String> metadata(Map<String, String> metadata) {
@@ -189,12 +181,8 @@ public final class RosterCodec {
      * @throws MalformedInputException if the bytes are not a broadcast or a bound is exceeded
      */
     public static Optional<RosterBroadcast> decode(ByteBuffer payload) {
-        RosterProto.RosterBroadcast from;
-        try {
-            from = RosterProto.RosterBroadcast.parseFrom(payload.duplicate());
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a broadcast of the roster: " + e.getMessage(), e);
-        }
+        RosterProto.RosterBroadcast from = Protobufs.parse(
+                "a broadcast of the roster", () -> RosterProto.RosterBroadcast.parseFrom(payload.duplicate()));
         return switch (from.getBodyCase()) {
             case DELTA ->
                 Optional.of(new RosterBroadcast.Delta(

@@ -1,8 +1,8 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ClaimProto;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.scope.Scope;
@@ -113,11 +113,7 @@ final class ClaimCodec {
     }
 
     private static ClaimProto.ClaimValue parse(ByteString value) {
-        try {
-            return ClaimProto.ClaimValue.parseFrom(value);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a claim: " + e.getMessage(), e);
-        }
+        return Protobufs.parse("a claim", () -> ClaimProto.ClaimValue.parseFrom(value));
     }
 
     private static Map<Integer, Long> terms(List<ClaimProto.HeldSeats> from, int seats) {

@@ -1,13 +1,12 @@
 package io.barrel.p2p.internal.state.job;
 
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ScheduleProto.ReminderValue;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.scope.Scope;
-import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +41,6 @@ final class JobScopeCodec {
     }
 
     private static ReminderValue value(ReplicaEntry entry) {
-        try {
-            return ReminderValue.parseFrom(Objects.requireNonNull(entry.value()));
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a job: " + e.getMessage(), e);
-        }
+        return Protobufs.parse("a job", () -> ReminderValue.parseFrom(Objects.requireNonNull(entry.value())));
     }
 }

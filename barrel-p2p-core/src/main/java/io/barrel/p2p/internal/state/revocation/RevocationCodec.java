@@ -1,10 +1,10 @@
 package io.barrel.p2p.internal.state.revocation;
 
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.RevocationProto.RevocationValue;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -74,7 +74,7 @@ final class RevocationCodec {
                     + entry.version().size());
         }
         PublicKey issuerKey = issuerKey(entry.key());
-        RevocationValue parsed = parse(value);
+        RevocationValue parsed = Protobufs.parse("a revocation", () -> RevocationValue.parseFrom(value));
         SignedRevocation revocation = new SignedRevocation(
                 issuerKey,
                 NodeId.of(parsed.getIssuer()),
@@ -100,13 +100,5 @@ final class RevocationCodec {
             keys.add(HexFormat.of().formatHex(key.toByteArray()));
         }
         return keys;
-    }
-
-    private static RevocationValue parse(ByteString value) {
-        try {
-            return RevocationValue.parseFrom(value);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a revocation: " + e.getMessage(), e);
-        }
     }
 }

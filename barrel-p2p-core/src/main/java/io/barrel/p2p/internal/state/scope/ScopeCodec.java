@@ -1,9 +1,9 @@
 package io.barrel.p2p.internal.state.scope;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ScopeProto.ScopeValue;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.charset.StandardCharsets;
@@ -44,12 +44,8 @@ public final class ScopeCodec {
         if (bytes.isEmpty()) {
             return Scope.NONE;
         }
-        try {
-            ScopeValue value = ScopeValue.parseFrom(bytes);
-            return Scope.of(checked(value.getApplication()), checked(value.getName()));
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a scope: " + e.getMessage(), e);
-        }
+        ScopeValue value = Protobufs.parse("a scope", () -> ScopeValue.parseFrom(bytes));
+        return Scope.of(checked(value.getApplication()), checked(value.getName()));
     }
 
     /** As {@link #decode}, for entries that release 2 accepts with any bytes there: these mean {@link Scope#NONE}. */

@@ -1,11 +1,11 @@
 package io.barrel.p2p.internal.state.service;
 
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.ServiceProto;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Map;
@@ -44,10 +44,6 @@ final class ServiceCodec {
     }
 
     private static ServiceProto.ServiceValue parse(ByteString value) {
-        try {
-            return ServiceProto.ServiceValue.parseFrom(value);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a service: " + e.getMessage(), e);
-        }
+        return Protobufs.parse("a service", () -> ServiceProto.ServiceValue.parseFrom(value));
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.task;
 
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ScheduleProto.MissedTicks;
 import io.barrel.p2p.internal.base.proto.ScheduleProto.ReminderRun;
 import io.barrel.p2p.internal.base.proto.ScheduleProto.ReminderRuns;
@@ -155,15 +156,10 @@ public final class ScheduleCodec {
         long revision = timestamp(numbers.getLong());
         int step = numbers.getInt();
         NodeId writer = writer(entry);
-        ReminderValue value;
-        try {
-            CodedInputStream input = bytes.newCodedInput();
-            // The payload stays where it is: it would take twice as much memory.
-            input.enableAliasing(true);
-            value = ReminderValue.parseFrom(input);
-        } catch (IOException e) {
-            throw new MalformedInputException("not a reminder: " + e.getMessage(), e);
-        }
+        CodedInputStream input = bytes.newCodedInput();
+        // The payload stays where it is: it would take twice as much memory.
+        input.enableAliasing(true);
+        ReminderValue value = Protobufs.parse("a reminder", () -> ReminderValue.parseFrom(input));
         String topic = key.substring(0, end);
         return new ScheduleEntry(
                 topic,
