@@ -1,10 +1,10 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
+import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -26,16 +26,12 @@ final class LostPeers {
     /** How long a peer is remembered: one day, after which an operator will have dealt with it. */
     static final long RETENTION_MILLIS = 24 * 3_600_000L;
 
-    private final Map<NodeId, Lost> lost = new LinkedHashMap<>();
+    private final Map<NodeId, Lost> lost = new LruMap<>(MAX_SIZE);
 
     private record Lost(Peer peer, long since) {}
 
     void add(Peer peer, long now) {
-        lost.remove(peer.node());
         lost.put(peer.node(), new Lost(peer, now));
-        if (lost.size() > MAX_SIZE) {
-            lost.remove(lost.keySet().iterator().next());
-        }
     }
 
     /** The peer is alive, or announced that it leaves. */

@@ -11,7 +11,6 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -204,19 +203,11 @@ public final class MembershipCodec {
 
     private static List<NodeId> path(List<String> path) {
         Bounds.atMost("nodes in a path", path.size(), MAX_PATH);
-        List<NodeId> nodes = new ArrayList<>(path.size());
-        for (String node : path) {
-            nodes.add(NodeId.of(node));
-        }
-        return nodes;
+        return path.stream().map(NodeId::of).toList();
     }
 
     private static List<Peer> sample(List<MembershipProto.Peer> sample) {
         Bounds.atMost("peers in a sample", sample.size(), MAX_SAMPLE);
-        List<Peer> peers = new ArrayList<>(sample.size());
-        for (MembershipProto.Peer peer : sample) {
-            peers.add(peer(peer));
-        }
-        return peers;
+        return sample.stream().map(MembershipCodec::peer).toList();
     }
 }

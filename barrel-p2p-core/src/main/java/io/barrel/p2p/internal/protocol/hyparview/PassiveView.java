@@ -5,6 +5,7 @@ import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -220,11 +221,8 @@ final class PassiveView {
 
     /** One step of a Fisher-Yates shuffle: a random element of {@code from} onwards, moved to {@code from}. */
     private Entry draw(List<Entry> list, int from) {
-        int chosen = from + random.nextInt(list.size() - from);
-        Entry entry = list.get(chosen);
-        list.set(chosen, list.get(from));
-        list.set(from, entry);
-        return entry;
+        Collections.swap(list, from, from + random.nextInt(list.size() - from));
+        return list.get(from);
     }
 
     private @Nullable Entry insert(Peer peer, long now, Set<NodeId> evictFirst) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
+import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbour;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Shuffle;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ShuffleReply;
@@ -7,7 +8,6 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class ShuffleProtocol {
 
     private final MembershipContext context;
     private final PeerViews views;
-    private final Map<Long, Set<NodeId>> sent = new LinkedHashMap<>();
+    private final Map<Long, Set<NodeId>> sent = new LruMap<>(MAX_OUTSTANDING);
     private Peer self;
 
     /** Creates the walks of a node. {@code self} is how it appears in the samples that it offers. */
@@ -52,9 +52,6 @@ final class ShuffleProtocol {
         long id = context.randomId();
         List<Peer> sample = sample(first.node(), context.config().shuffleLength());
         sent.put(id, names(sample));
-        if (sent.size() > MAX_OUTSTANDING) {
-            sent.remove(sent.keySet().iterator().next());
-        }
         List<NodeId> path = List.of(context.self());
         Shuffle shuffle = new Shuffle(first.edge(), self, context.config().prwl(), id, path, sample);
         context.send(first.node(), shuffle);

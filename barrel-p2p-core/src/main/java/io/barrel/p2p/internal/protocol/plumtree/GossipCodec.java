@@ -17,7 +17,6 @@ import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,20 +143,14 @@ public final class GossipCodec {
 
     private static List<Announcement> announcements(GossipProto.IHave from) {
         Bounds.atMost("announcements", from.getAnnouncementsCount(), GossipMessage.MAX_IDS);
-        List<Announcement> announcements = new ArrayList<>(from.getAnnouncementsCount());
-        for (GossipProto.Announcement announcement : from.getAnnouncementsList()) {
-            announcements.add(new Announcement(id(announcement.getId()), round(announcement.getRound())));
-        }
-        return announcements;
+        return from.getAnnouncementsList().stream()
+                .map(announcement -> new Announcement(id(announcement.getId()), round(announcement.getRound())))
+                .toList();
     }
 
     private static List<MessageId> ids(GossipProto.Graft from) {
         Bounds.atMost("grafted broadcasts", from.getIdsCount(), GossipMessage.MAX_IDS);
-        List<MessageId> ids = new ArrayList<>(from.getIdsCount());
-        for (GossipProto.MessageId id : from.getIdsList()) {
-            ids.add(id(id));
-        }
-        return ids;
+        return from.getIdsList().stream().map(GossipCodec::id).toList();
     }
 
     private static MessageId id(GossipProto.MessageId id) {

@@ -12,14 +12,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +35,7 @@ final class RosterView implements Roster {
     /** The entry that is shown of each member. Only its status is decoded before it is read. */
     private final Map<NodeId, ReplicaEntry> members = new ConcurrentHashMap<>();
 
-    private final Map<MemberStatus, AtomicInteger> counts = new EnumMap<>(MemberStatus.class);
+    private final Map<MemberStatus, Integer> counts = new ConcurrentHashMap<>();
     private final Deque<Suspicion> history = new ArrayDeque<>();
 
     /** The present members that do not prune. They would keep sending what this node has dropped. On the loop. */
@@ -51,20 +49,6 @@ final class RosterView implements Roster {
 
         final Map<NodeId, Optional<Member>> single = new ConcurrentHashMap<>();
         volatile @Nullable List<Member> all;
-    }
-
-    RosterView() {
-        for (MemberStatus status : MemberStatus.values()) {
-            counts.put(status, new AtomicInteger());
-        }
-    }
-
-    private AtomicInteger counter(MemberStatus status) {
-        AtomicInteger counter = counts.get(status);
-        if (counter == null) {
-            throw new IllegalStateException("no counter for " + status);
-        }
-        return counter;
     }
 
     @Nullable
@@ -120,10 +104,10 @@ final class RosterView implements Roster {
         notPruning.remove(node);
         decoded = NOTHING;
         if (before != null) {
-            counter(RosterCodec.status(before)).decrementAndGet();
+            counts.merge(RosterCodec.status(before), -1, Integer::sum);
         }
         if (shown != null) {
-            counter(RosterCodec.status(shown)).incrementAndGet();
+            counts.merge(RosterCodec.status(shown), 1, Integer::sum);
         }
     }
 
@@ -169,7 +153,7 @@ final class RosterView implements Roster {
 
     @Override
     public int count(MemberStatus status) {
-        return counter(status).get();
+        return counts.getOrDefault(status, 0);
     }
 
     @Override
