@@ -132,6 +132,6 @@ class OriginValidatorTests {
                 BEGIN + 2 * KEPT.toMillis());
 
         assertThat(outputs).isEmpty();
-        assertThat(gossip.duplicates()).isOne();
+        assertThat(gossip.status().lazy()).containsExactly(PEER);
     }
 }

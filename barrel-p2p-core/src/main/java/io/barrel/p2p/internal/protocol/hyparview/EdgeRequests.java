@@ -30,7 +30,6 @@ final class EdgeRequests {
     private final ActiveView active;
     private final ProximityOptimizer optimizer;
     private final EdgeProposals proposals;
-    private long timeouts;
     private OptionalLong highPriorityAt = OptionalLong.empty();
 
     EdgeRequests(MembershipContext context, PeerViews views, ContactSearch contacts, ProximityOptimizer optimizer) {
@@ -55,11 +54,6 @@ final class EdgeRequests {
 
     int pending() {
         return proposals.size();
-    }
-
-    /** Proposals that timed out. */
-    long timeouts() {
-        return timeouts;
     }
 
     /** Joins through a contact to which a link is up. */
@@ -259,7 +253,6 @@ final class EdgeRequests {
         if (local == null || local.edge() != timer.edge()) {
             return;
         }
-        timeouts++;
         abandon(local, now);
         if (local.isSent()) {
             // If the peer accepted and its reply was lost, this ends the edge on its side.

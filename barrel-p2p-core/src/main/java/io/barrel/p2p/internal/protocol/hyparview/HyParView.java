@@ -46,7 +46,6 @@ public final class HyParView {
     private boolean running;
     private boolean left;
     private long handled;
-    private long ignored;
 
     /**
      * A machine that does nothing before {@link MembershipInput.Start} or {@link MembershipInput.ContactReached}.
@@ -118,7 +117,7 @@ public final class HyParView {
         } else if (input instanceof MembershipInput.AddressChanged moved) {
             shuffles.onAddressChanged(moved.address());
         } else if (input instanceof MembershipInput.Start) {
-            begin(now);
+            begin();
             contacts.begin(now);
         } else if (input instanceof MembershipInput.Leave) {
             leave();
@@ -134,8 +133,9 @@ public final class HyParView {
 
     private void onReceived(Peer from, MembershipMessage message, long now) {
         if (context.isSelf(from.node()) || context.isBanned(from.node())) {
-            ignored++;
-        } else if (!running) {
+            return;
+        }
+        if (!running) {
             onReceivedWhileStopped(from.node(), message, now);
         } else if (message instanceof Join join) {
             onJoin(from, join.edge(), now);
@@ -150,15 +150,9 @@ public final class HyParView {
         } else if (message instanceof Shuffle shuffle) {
             onShuffle(from.node(), shuffle, now);
         } else if (message instanceof ShuffleReply reply) {
-            countIfInvalid(shuffles.onShuffleReply(reply, now));
+            shuffles.onShuffleReply(reply, now);
         } else {
             throw new UnhandledCaseException(message);
-        }
-    }
-
-    private void countIfInvalid(boolean valid) {
-        if (!valid) {
-            ignored++;
         }
     }
 
@@ -177,7 +171,7 @@ public final class HyParView {
 
     private void onShuffle(NodeId from, Shuffle shuffle, long now) {
         if (verifyEdge(from, shuffle.edge(), now)) {
-            countIfInvalid(shuffles.onShuffle(from, shuffle, now));
+            shuffles.onShuffle(from, shuffle, now);
         }
     }
 
@@ -272,7 +266,7 @@ public final class HyParView {
     private void onContactReached(Peer contact, long now) {
         contacts.onReached(now);
         if (!context.isSelf(contact.node())) {
-            begin(now);
+            begin();
             requests.joinThrough(contact, now);
         }
     }
@@ -300,11 +294,10 @@ public final class HyParView {
         scheduler.reschedule(timer);
     }
 
-    private void begin(long now) {
+    private void begin() {
         left = false;
         if (!running) {
             running = true;
-            views.begin(now);
             scheduler.start();
         }
     }
@@ -371,23 +364,8 @@ public final class HyParView {
         return activeOrPending;
     }
 
-    /** Since when there is no active peer; empty if there is one, or before the start, or after {@link #hasLeft}. */
-    public OptionalLong isolatedSince() {
-        return views.isolatedSince();
-    }
-
     /** Whether the node left on request and did not join again. */
     public boolean hasLeft() {
         return left;
-    }
-
-    /** Proposals that got no reply in time, since construction. */
-    public long pendingTimeouts() {
-        return requests.timeouts();
-    }
-
-    /** Messages since construction that no well-behaved peer sends, or that came too late to matter. */
-    public long ignored() {
-        return ignored;
     }
 }

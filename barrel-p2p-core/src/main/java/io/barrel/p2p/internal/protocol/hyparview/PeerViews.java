@@ -10,7 +10,6 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.ForwardJoin;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,6 @@ final class PeerViews {
     private final PassiveView passive;
     private final DepartedPeers departed = new DepartedPeers();
     private final LostPeers lost = new LostPeers();
-    private OptionalLong isolatedSince = OptionalLong.empty();
 
     PeerViews(MembershipContext context, ContactSearch contacts) {
         this.context = context;
@@ -58,17 +56,6 @@ final class PeerViews {
 
     LostPeers lost() {
         return lost;
-    }
-
-    OptionalLong isolatedSince() {
-        return isolatedSince;
-    }
-
-    /** The node takes part from now on, with empty views. */
-    void begin(long now) {
-        if (active.isEmpty() && isolatedSince.isEmpty()) {
-            isolatedSince = OptionalLong.of(now);
-        }
     }
 
     /**
@@ -116,7 +103,6 @@ final class PeerViews {
         departed.remove(peer.node());
         lost.remove(peer.node());
         active.add(peer, edge, now);
-        isolatedSince = OptionalLong.empty();
         context.emit(new PeerUp(peer.node()));
     }
 
@@ -144,7 +130,6 @@ final class PeerViews {
             onDeparted(neighbour.node(), now);
         }
         if (active.isEmpty()) {
-            isolatedSince = OptionalLong.of(now);
             contacts.onIsolated(now, passive.size() > 0);
         }
         context.emit(new PeerDown(neighbour.node(), reason));
@@ -223,7 +208,6 @@ final class PeerViews {
         active.clear();
         passive.clear();
         lost.clear();
-        isolatedSince = OptionalLong.empty();
         for (Neighbour peer : peers) {
             context.send(peer.node(), new Disconnect(peer.edge(), Disconnect.Reason.LEAVING));
         }

@@ -89,19 +89,15 @@ final class ShuffleProtocol {
         return names;
     }
 
-    /**
-     * A shuffle arrived over an edge that both sides know.
-     *
-     * @return whether its path is valid
-     */
-    boolean onShuffle(NodeId from, Shuffle shuffle, long now) {
+    /** A shuffle arrived over an edge that both sides know. Ignored if its path is invalid. */
+    void onShuffle(NodeId from, Shuffle shuffle, long now) {
         List<NodeId> path = shuffle.path();
         NodeId self = context.self();
         if (path.isEmpty()
                 || path.contains(self)
                 || !path.get(0).equals(shuffle.origin().node())
                 || !path.get(path.size() - 1).equals(from)) {
-            return false;
+            return;
         }
         int hops = context.config().prwl();
         int left = Math.max(0, Math.min(shuffle.ttl(), hops) - 1);
@@ -116,7 +112,6 @@ final class ShuffleProtocol {
                     next.node(),
                     new Shuffle(next.edge(), shuffle.origin(), left, shuffle.shuffleId(), longer, shuffle.sample()));
         }
-        return true;
     }
 
     private void sendReply(NodeId from, Shuffle shuffle, long now) {
@@ -129,30 +124,24 @@ final class ShuffleProtocol {
         merge(shuffle.sample(), names(sample), now);
     }
 
-    /**
-     * A reply arrived, for this node or to be passed to the hop before it.
-     *
-     * @return whether this node can be on its path
-     */
-    boolean onShuffleReply(ShuffleReply reply, long now) {
+    /** A reply arrived, for this node or for the hop before it. Ignored if this node cannot be on its path. */
+    void onShuffleReply(ShuffleReply reply, long now) {
         List<NodeId> path = reply.path();
         if (path.isEmpty()) {
             Set<NodeId> offered = sent.remove(reply.shuffleId());
-            if (offered == null) {
-                return false;
+            if (offered != null) {
+                merge(reply.sample(), offered, now);
             }
-            merge(reply.sample(), offered, now);
-            return true;
+            return;
         }
         NodeId next = path.get(path.size() - 1);
         if (path.size() > context.config().prwl() || path.contains(context.self())) {
-            return false;
+            return;
         }
         if (views.active().contains(next)) {
             List<NodeId> rest = path.subList(0, path.size() - 1);
             context.send(next, new ShuffleReply(reply.shuffleId(), rest, reply.sample()));
         }
-        return true;
     }
 
     private void merge(List<Peer> sample, Set<NodeId> offered, long now) {

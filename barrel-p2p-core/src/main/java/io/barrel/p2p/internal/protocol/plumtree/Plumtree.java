@@ -65,7 +65,6 @@ public final class Plumtree {
     private final Map<NodeId, Long> memberSince = new HashMap<>();
     private final FullMesh mesh;
     private boolean sweeping;
-    private long duplicates;
     private long leftAt = Long.MIN_VALUE;
     private boolean left;
 
@@ -199,7 +198,6 @@ public final class Plumtree {
         announcements.drop(from, push.id());
         boolean mayPrune = push.mesh() == 0 && pruneArbiter.mayPrune(push.origin(), now);
         if (seen.contains(push.id())) {
-            duplicates++;
             if (mayPrune && tree.contains(from)) {
                 tree.makeLazy(from);
                 effects.send(from, new Prune());
@@ -386,10 +384,5 @@ public final class Plumtree {
     /** Whether a broadcast with that id was delivered here, as long as it is remembered. */
     public boolean hasSeen(MessageId id) {
         return seen.contains(id);
-    }
-
-    /** Copies of broadcasts that arrived in full after the first, since construction. */
-    public long duplicates() {
-        return duplicates;
     }
 }

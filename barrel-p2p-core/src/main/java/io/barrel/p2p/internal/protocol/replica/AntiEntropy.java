@@ -54,7 +54,6 @@ final class AntiEntropy {
 
     private long lastResponseAt;
     private long completed;
-    private long unexpected;
 
     AntiEntropy(
             ReplicaConfig config,
@@ -243,8 +242,6 @@ final class AntiEntropy {
                 || message instanceof ReplicaMessage.Declined) {
             if (current != null && current.session.isResponse(from, message)) {
                 onResponse(current, message, peerSummary, now);
-            } else {
-                unexpected++;
             }
         } else {
             throw new UnhandledCaseException(message);
@@ -263,19 +260,18 @@ final class AntiEntropy {
             }
         }
         SyncSession session = round.session;
-        int invalid = 0;
+        boolean valid = true;
         if (response instanceof Differences differences) {
-            invalid = session.onResponse(differences);
+            valid = session.onResponse(differences);
         } else if (response instanceof Entries entries) {
             List<ReplicaEntry> requested =
                     entries.entries().stream().filter(session::wasRequested).toList();
-            unexpected += entries.entries().size() - requested.size();
             merge(session.peer(), requested);
             session.push(removalsOf(requested, peerSummary));
             if (peerSummary != null) {
                 session.pushNewerThan(requested);
             }
-            invalid = session.onResponse(entries);
+            valid = session.onResponse(entries);
         } else if (response instanceof ReplicaMessage.Flushed flushed) {
             round.receipt = flushed.receipt();
         } else if (response instanceof ReplicaMessage.Pushed pushed) {
@@ -283,11 +279,10 @@ final class AntiEntropy {
         } else {
             throw new UnhandledCaseException(response);
         }
-        unexpected += Math.abs(invalid);
         if (current != round) {
             return; // The application was notified of a change, and that ended the session.
         }
-        if (invalid < 0 || isLeftToPeer(round, peerSummary)) {
+        if (!valid || isLeftToPeer(round, peerSummary)) {
             end(now);
         } else {
             proceed(round, peerSummary, now);
@@ -353,9 +348,5 @@ final class AntiEntropy {
 
     long completed() {
         return completed;
-    }
-
-    long unexpected() {
-        return unexpected;
     }
 }

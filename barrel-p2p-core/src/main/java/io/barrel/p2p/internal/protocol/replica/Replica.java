@@ -307,9 +307,4 @@ public final class Replica {
     public long refused() {
         return table.refused();
     }
-
-    /** Unsolicited or invalid messages and entries, which were ignored. */
-    public long unexpected() {
-        return antiEntropy.unexpected();
-    }
 }

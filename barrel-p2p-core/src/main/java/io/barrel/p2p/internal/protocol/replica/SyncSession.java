@@ -166,36 +166,36 @@ final class SyncSession {
     /**
      * Handles the response to a request to compare.
      *
-     * @return how many parts of the response are invalid; negative if all of it is, and the sync session must end
+     * @return false if it is invalid as a whole, and the session must end; invalid parts are ignored
      */
-    int onResponse(Differences response) {
+    boolean onResponse(Differences response) {
         List<Digest> digests = ((Compare) requirePendingRequest()).digests();
         if (response.compared() < 1 || response.compared() > digests.size()) {
-            return -1;
+            return false;
         }
         for (int i = digests.size() - 1; i >= response.compared(); i--) {
             toCompare.push(digests.get(i).prefix());
         }
         Set<HashPrefix> open = new HashSet<>();
         digests.subList(0, response.compared()).forEach(digest -> open.add(digest.prefix()));
-        int invalid = 0;
         for (Difference difference : response.differences()) {
             if (!open.remove(difference.prefix())) {
-                invalid++;
-            } else if (difference instanceof Branch branch) {
-                invalid += descend(branch);
+                continue;
+            }
+            if (difference instanceof Branch branch) {
+                descend(branch);
             } else if (difference instanceof Leaf leaf) {
-                invalid += diffLeaf(leaf);
+                diffLeaf(leaf);
             } else {
                 throw new UnhandledCaseException(difference);
             }
         }
-        return invalid;
+        return true;
     }
 
-    private int descend(Branch branch) {
+    private void descend(Branch branch) {
         if (branch.prefix().depth() == HashPrefix.MAX_DEPTH || branch.children().size() != HashPrefix.FANOUT) {
-            return 1;
+            return;
         }
         for (int i = 0; i < HashPrefix.FANOUT; i++) {
             HashPrefix child = branch.prefix().child(i);
@@ -207,16 +207,12 @@ final class SyncSession {
                 }
             }
         }
-        return 0;
     }
 
     /** The other node holds few entries below a prefix and has listed them, so all differences are known. */
-    private int diffLeaf(Leaf leaf) {
-        int invalid = 0;
+    private void diffLeaf(Leaf leaf) {
         for (EntryDigest held : leaf.held()) {
-            if (!leaf.prefix().contains(held.keyHash())) {
-                invalid++;
-            } else if (diff.isMissingLocally(held)) {
+            if (leaf.prefix().contains(held.keyHash()) && diff.isMissingLocally(held)) {
                 // This node's version is not listed: if it must be sent, it is pushed below, and must not be wanted as
                 // well.
                 toFetch.add(new Range(HashPrefix.ofHash(held.keyHash()), List.of()));
@@ -227,7 +223,6 @@ final class SyncSession {
         if (!nothingToPush) {
             toPush.add(new Range(leaf.prefix(), leaf.held()));
         }
-        return invalid;
     }
 
     /**
@@ -235,23 +230,20 @@ final class SyncSession {
      *
      * @return as for {@link #onResponse(Differences)}
      */
-    int onResponse(Entries response) {
+    boolean onResponse(Entries response) {
         List<Range> ranges = ((Fetch) requirePendingRequest()).ranges();
         boolean progress = response.finished() > 0 || isAfter(response.after(), fetchAfter);
         if (response.finished() < 0 || response.finished() > ranges.size() || !progress) {
-            return -1;
+            return false;
         }
-        int invalid = 0;
         for (long keyHash : new LinkedHashSet<>(response.wanted())) {
             if (isListed(keyHash, ranges)) {
                 toPush.add(new Range(HashPrefix.ofHash(keyHash), List.of()));
-            } else {
-                invalid++;
             }
         }
         drop(toFetch, response.finished());
         fetchAfter = response.finished() == ranges.size() ? ByteString.EMPTY : response.after();
-        return invalid;
+        return true;
     }
 
     private static boolean isAfter(ByteString key, ByteString other) {

@@ -190,7 +190,6 @@ class HyParViewTests {
         machine.handle(new MembershipInput.TimerFired(
                 new MembershipTimer.Pending(peer("x").node(), edge)));
         assertThat(machine.sent("x", Disconnect.class)).containsExactly(new Disconnect(edge, Reason.DROPPED));
-        assertThat(machine.view.pendingTimeouts()).isOne();
 
         machine.receive("x", new NeighborReply(edge, true));
         assertThat(machine.sent("x", Disconnect.class)).containsExactly(new Disconnect(edge, Reason.UNKNOWN_EDGE));
@@ -276,7 +275,7 @@ class HyParViewTests {
         machine.handle(new MembershipInput.LinkLost(peer("b").node(), Loss.PEER_STOPPED));
         assertThat(machine.events()).containsExactly(new PeerDown(peer("b").node(), DownReason.GRACEFUL));
         assertThat(machine.passive()).isEmpty();
-        assertThat(machine.view.isolatedSince()).isPresent();
+        assertThat(machine.active()).isEmpty();
     }
 
     @Test
@@ -321,7 +320,6 @@ class HyParViewTests {
         machine.receive("a", new ShuffleReply(id, List.of(), List.of(peer("p"))));
         machine.receive("a", new ShuffleReply(id, List.of(), List.of(peer("q"))));
         assertThat(machine.passive()).containsExactly("p");
-        assertThat(machine.view.ignored()).isEqualTo(2);
     }
 
     private long proposeTo(String name) {

@@ -135,7 +135,6 @@ class PlumtreeTests {
         assertThat(machine.sent()).containsExactly(new RecordingEffects.Send(PlumtreeFixture.node("b"), new Prune()));
         assertThat(machine.eager()).containsExactly("a");
         assertThat(machine.lazy()).containsExactly("b");
-        assertThat(machine.plumtree.duplicates()).isEqualTo(1);
     }
 
     @Test

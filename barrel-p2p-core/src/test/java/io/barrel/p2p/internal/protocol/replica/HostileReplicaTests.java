@@ -84,29 +84,26 @@ class HostileReplicaTests {
     }
 
     @Test
-    void unsolicitedResponsesAreIgnoredAndCounted() {
+    void unsolicitedResponsesAreIgnored() {
         receive(new Differences(1, 1, List.of(new Leaf(HashPrefix.ROOT, List.of()))));
         receive(new Entries(1, List.of(entry("k", 1, "v")), List.of(), 1, ByteString.EMPTY));
         receive(new Pushed(1));
         assertThat(outputs).isEmpty();
         assertThat(replica.size()).isZero();
-        assertThat(replica.unexpected()).isEqualTo(3);
     }
 
     @Test
-    void answersOfAnotherSessionPeerOrKindAreIgnoredAndCounted() {
+    void answersOfAnotherSessionPeerOrKindAreIgnored() {
         long session = compareAtOnce().session();
         Differences response = new Differences(session, 1, List.of());
         receive(new Differences(session + 1, 1, List.of()));
         handle(new Received(node("other"), response));
         receive(new Pushed(session));
         receive(new Entries(session, List.of(), List.of(), 1, ByteString.EMPTY));
-        assertThat(replica.unexpected()).isEqualTo(4);
         assertThat(replica.sessionsCompleted()).isZero();
         receive(response);
         receive(response);
         assertThat(replica.sessionsCompleted()).isEqualTo(1);
-        assertThat(replica.unexpected()).isEqualTo(5);
     }
 
     @Test
@@ -122,7 +119,6 @@ class HostileReplicaTests {
                         new Leaf(HashPrefix.ROOT, List.of(new EntryDigest(1, 1, bytes("v")))))));
         assertThat(sent()).isEmpty();
         assertThat(replica.sessionsCompleted()).isEqualTo(1);
-        assertThat(replica.unexpected()).isEqualTo(2);
     }
 
     @Test
@@ -138,7 +134,6 @@ class HostileReplicaTests {
         receive(new Entries(root.session(), List.of(other, requested), List.of(99L), 1, ByteString.EMPTY));
         assertThat(replica.get(requested.key())).isEqualTo(requested);
         assertThat(replica.get(other.key())).isNull();
-        assertThat(replica.unexpected()).isEqualTo(2);
         assertThat(replica.sessionsCompleted()).isEqualTo(1);
     }
 
@@ -164,7 +159,6 @@ class HostileReplicaTests {
         });
         assertThat(requests).isEqualTo(3);
         assertThat(allSent.stream().mapToInt(SyncMessages::entryCount).sum()).isEqualTo(20);
-        assertThat(replica.unexpected()).isEqualTo(20);
     }
 
     @Test
@@ -220,7 +214,6 @@ class HostileReplicaTests {
                     : new Entries(request.session(), List.of(), List.of(), 0, first);
         });
         assertThat(requests).isEqualTo(3);
-        assertThat(replica.unexpected()).isEqualTo(1);
         assertThat(replica.sessionsCompleted()).isZero();
     }
 
@@ -229,7 +222,6 @@ class HostileReplicaTests {
         Compare root = compareAtOnce();
         receive(new Differences(root.session(), 2, List.of()));
         assertThat(sent()).isEmpty();
-        assertThat(replica.unexpected()).isEqualTo(1);
         assertThat(replica.sessionsCompleted()).isZero();
     }
 

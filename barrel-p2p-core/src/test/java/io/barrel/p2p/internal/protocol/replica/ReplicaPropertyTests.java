@@ -129,7 +129,6 @@ class ReplicaPropertyTests {
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);
         assertThat(a.entriesSent + b.entriesSent).isEqualTo(travelling);
-        assertThat(a.replica.unexpected() + b.replica.unexpected()).isZero();
     }
 
     /** The winner of each key that differs; both entries if only their values tell which wins. */
