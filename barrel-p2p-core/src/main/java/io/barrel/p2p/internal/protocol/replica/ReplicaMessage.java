@@ -59,12 +59,7 @@ public sealed interface ReplicaMessage {
      *
      * @param refused the positions of the entries that were refused; release 3 names none
      */
-    record Pushed(long session, List<Integer> refused) implements ReplicaMessage {
-
-        public Pushed(long session) {
-            this(session, List.of());
-        }
-    }
+    record Pushed(long session, List<Integer> refused) implements ReplicaMessage {}
 
     /** The last request of a node that stops: asks the receiver to store what it got in this sync session. */
     record Flush(long session) implements ReplicaMessage {}

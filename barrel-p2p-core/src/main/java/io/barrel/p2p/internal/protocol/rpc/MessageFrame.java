@@ -51,28 +51,7 @@ public record MessageFrame(
         @Nullable PooledBuffer pooled)
         implements ProtocolMessage {
 
-    /** A frame that was not sent by a handler. */
-    public MessageFrame(
-            Kind kind,
-            boolean caller,
-            String address,
-            int epoch,
-            long number,
-            long request,
-            long received,
-            long consumed,
-            int timeout,
-            @Nullable MessagingFailure failure,
-            String detail,
-            Map<String, String> context,
-            ByteBuffer payload,
-            String error) {
-        this(
-                kind, caller, address, epoch, number, request, received, consumed, timeout, failure, detail, context,
-                payload, error, 0, 0, 1, null);
-    }
-
-    /** A frame without an error of a handler. */
+    /** A single frame on the heap that is not nested in a handler, and has no handler's error. */
     public MessageFrame(
             Kind kind,
             boolean caller,
@@ -89,7 +68,7 @@ public record MessageFrame(
             ByteBuffer payload) {
         this(
                 kind, caller, address, epoch, number, request, received, consumed, timeout, failure, detail, context,
-                payload, "");
+                payload, "", 0, 0, 1, null);
     }
 
     public static final ByteBuffer NO_PAYLOAD = ByteBuffer.allocate(0).asReadOnlyBuffer();

@@ -58,7 +58,7 @@ public final class FuzzedReplica {
 
     /** What stands for a message before there is one. */
     public static ReplicaMessage none() {
-        return new Pushed(0);
+        return new Pushed(0, List.of());
     }
 
     private ReplicaMessage randomMessage(long session) {
@@ -68,7 +68,7 @@ public final class FuzzedReplica {
             case 2 -> new Fetch(session, some(3, () -> new Range(prefix(), some(4, this::held))), key());
             case 3 -> new Entries(session, some(4, entry), some(3, random::small), random.nextInt(4), key());
             case 4 -> new Push(session, some(4, entry));
-            default -> new Pushed(session);
+            default -> new Pushed(session, List.of());
         };
     }
 

@@ -87,7 +87,7 @@ class HostileReplicaTests {
     void unsolicitedResponsesAreIgnored() {
         receive(new Differences(1, 1, List.of(new Leaf(HashPrefix.ROOT, List.of()))));
         receive(new Entries(1, List.of(entry("k", 1, "v")), List.of(), 1, ByteString.EMPTY));
-        receive(new Pushed(1));
+        receive(new Pushed(1, List.of()));
         assertThat(outputs).isEmpty();
         assertThat(replica.size()).isZero();
     }
@@ -98,7 +98,7 @@ class HostileReplicaTests {
         Differences response = new Differences(session, 1, List.of());
         receive(new Differences(session + 1, 1, List.of()));
         handle(new Received(node("other"), response));
-        receive(new Pushed(session));
+        receive(new Pushed(session, List.of()));
         receive(new Entries(session, List.of(), List.of(), 1, ByteString.EMPTY));
         assertThat(replica.sessionsCompleted()).isZero();
         receive(response);
@@ -155,7 +155,7 @@ class HostileReplicaTests {
                 return new Entries(
                         fetch.session(), List.of(), wanted, fetch.ranges().size(), ByteString.EMPTY);
             }
-            return new Pushed(request.session());
+            return new Pushed(request.session(), List.of());
         });
         assertThat(requests).isEqualTo(3);
         assertThat(allSent.stream().mapToInt(SyncMessages::entryCount).sum()).isEqualTo(20);
@@ -185,7 +185,7 @@ class HostileReplicaTests {
         return request instanceof Fetch fetch
                 ? new Entries(
                         fetch.session(), List.of(), List.of(), fetch.ranges().size(), ByteString.EMPTY)
-                : new Pushed(request.session());
+                : new Pushed(request.session(), List.of());
     }
 
     @Test
@@ -320,7 +320,7 @@ class HostileReplicaTests {
                         random.nextInt(4),
                         after);
             case 5 -> new Push(session, List.of(entry("evil" + random.nextInt(9), 1, "x")));
-            default -> new Pushed(session);
+            default -> new Pushed(session, List.of());
         };
     }
 

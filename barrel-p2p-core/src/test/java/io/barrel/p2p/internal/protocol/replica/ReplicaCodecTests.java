@@ -62,7 +62,7 @@ class ReplicaCodecTests {
                 new Entries(6, List.of(entry("k", 1, ""), tombstone("t", 2)), List.of(1L, -1L), 3, bytes("t")),
                 new Entries(7, List.of(), List.of(), 0, ByteString.EMPTY),
                 new Push(8, List.of(tombstone("t", 2), entry("k", 3, "value"))),
-                new Pushed(0),
+                new Pushed(0, List.of()),
                 new Pushed(0, List.of(0, 7)),
                 new ReplicaMessage.Flush(9),
                 new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.STORED),
@@ -74,7 +74,7 @@ class ReplicaCodecTests {
     @Test
     void summaryIsSentWithAGapOverAllTimeForRelease2() throws IOException {
         ReplicaSummary state = new ReplicaSummary(-7, 5, 3, 2, true, 11, true);
-        ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1), 0, state));
+        ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1, List.of()), 0, state));
 
         assertThat(ReplicaCodec.decode(encoded).orElseThrow().state()).isEqualTo(state);
         assertThat(ReplicaProto.ReplicaMessage.parseFrom(encoded).getGapsList())
@@ -217,7 +217,7 @@ class ReplicaCodecTests {
     void nameOfAReplicaHasOneTo64Bytes() {
         for (String name : List.of("", "x".repeat(65), "ä".repeat(33))) {
             assertThatExceptionOfType(MalformedInputException.class)
-                    .isThrownBy(() -> new ReplicaFrame(name, new Pushed(1)));
+                    .isThrownBy(() -> new ReplicaFrame(name, new Pushed(1, List.of())));
             refuses(ReplicaProto.ReplicaMessage.newBuilder()
                     .setReplica(name)
                     .setPushed(ReplicaProto.Pushed.getDefaultInstance())
@@ -270,7 +270,7 @@ class ReplicaCodecTests {
     @Test
     void messageMayCarryTheTime() {
         long wall = 1_800_000_000_000L;
-        ReplicaMessage message = new Pushed(1);
+        ReplicaMessage message = new Pushed(1, List.of());
 
         assertThat(ReplicaCodec.decode(ReplicaCodec.encode(new ReplicaFrame("r", message, wall))))
                 .contains(new ReplicaFrame("r", message, wall));

@@ -129,21 +129,10 @@ class MessageCodecTests {
     void handlerErrorRoundTripsTruncated() {
         String error = "e".repeat(MessageCodec.MAX_ERROR);
         for (String text : List.of(error, error + "more")) {
+            MessagingFailure failure = MessagingFailure.REMOTE_ERROR;
+            ByteBuffer empty = MessageFrame.NO_PAYLOAD;
             MessageFrame frame = new MessageFrame(
-                    Kind.FAILURE,
-                    false,
-                    "a",
-                    1,
-                    1,
-                    1,
-                    0,
-                    0,
-                    0,
-                    MessagingFailure.REMOTE_ERROR,
-                    "",
-                    Map.of(),
-                    ByteBuffer.allocate(0),
-                    text);
+                    Kind.FAILURE, false, "a", 1, 1, 1, 0, 0, 0, failure, "", Map.of(), empty, text, 0, 0, 1, null);
             assertThat(assertRoundTrips(frame).error()).isEqualTo(error);
         }
     }
