@@ -32,8 +32,6 @@ import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
-import io.barrel.p2p.internal.state.claim.LeaderEvents;
-import io.barrel.p2p.internal.state.claim.ShardEvents;
 import io.barrel.p2p.internal.state.eviction.EvictionReplica;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
@@ -154,7 +152,6 @@ final class ReplicatedStates {
                     new GroupScopes(scope, ScheduleReplica::isTopic),
                     settings.replica(),
                     statePorts,
-                    new LeaderEvents().and(new ShardEvents()),
                     outputsOf(ClaimReplica.NAME));
             add(claims);
             add(new ScheduleReplica(

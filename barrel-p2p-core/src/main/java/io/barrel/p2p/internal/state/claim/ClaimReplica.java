@@ -57,7 +57,6 @@ public final class ClaimReplica extends OwnedState {
     private final ClaimView view;
     private final GroupScopes scopes;
     private final StartupGate startupGate;
-    private final HolderEvents events;
     private long wakeAt = Long.MAX_VALUE;
 
     /** Whether the clock of this node is right. */
@@ -69,11 +68,9 @@ public final class ClaimReplica extends OwnedState {
             GroupScopes scopes,
             ReplicaConfig replica,
             StatePorts ports,
-            HolderEvents events,
             Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         super(NAME, replica, ports, effects);
         this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
-        this.events = events;
         this.scopes = scopes;
         this.view = new ClaimView(scopes.local(), ports.pauses().watch(PauseDetector.FAILOVER_MILLIS));
     }
@@ -315,7 +312,8 @@ public final class ClaimReplica extends OwnedState {
             group.review(entry -> liveness.isValid(entry, now()), liveness::isLive, now());
             group.setAsideSuperseded(liveness::isGone);
             view.put(name, group.view());
-            events.of(name, before, group.view()).forEach(this::emit);
+            LeaderEvents.of(name, before, group.view()).forEach(this::emit);
+            ShardEvents.of(name, before, group.view()).forEach(this::emit);
             if (!before.sharing().equals(group.view().sharing())) {
                 output(new StateOutput.Notify(
                         new NameSharing.Changed(name, group.view().sharing())));

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Objects;
 
 /** Publishes {@link LeaderChanged} when the leader of an election changes. Stateless. */
-public final class LeaderEvents implements HolderEvents {
+public final class LeaderEvents {
 
     /** The names of the groups of claims that are elections. */
     public static final GroupNames NAMES = new GroupNames("leader:", "an election", LeaderElection.MAX_NAME);
 
-    @Override
-    public List<LeaderChanged> of(String group, GroupView before, GroupView after) {
+    private LeaderEvents() {}
+
+    static List<LeaderChanged> of(String group, GroupView before, GroupView after) {
         if (!NAMES.matches(group)) {
             return List.of();
         }

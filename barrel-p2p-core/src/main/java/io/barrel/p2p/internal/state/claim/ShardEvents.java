@@ -12,15 +12,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes one {@link PartitionOwnerChanged} for all partitions that move between two owners at once. Stateless. */
-public final class ShardEvents implements HolderEvents {
+public final class ShardEvents {
 
     /** The names of the groups of claims that are shards. */
     public static final GroupNames NAMES = new GroupNames("shards:", "a group", Sharding.MAX_NAME);
 
     private record Change(@Nullable NodeId owner, @Nullable NodeId former) {}
 
-    @Override
-    public List<PartitionOwnerChanged> of(String group, GroupView before, GroupView after) {
+    private ShardEvents() {}
+
+    static List<PartitionOwnerChanged> of(String group, GroupView before, GroupView after) {
         if (!NAMES.matches(group)) {
             return List.of();
         }

@@ -75,7 +75,6 @@ class ClaimReplicaFuzzTests {
                         () -> 2,
                         false,
                         new PauseDetector()),
-                (group, before, after) -> List.of(),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {

@@ -45,7 +45,6 @@ class ClaimReplicaTests {
                     () -> 2,
                     false,
                     new PauseDetector()),
-            (group, before, after) -> List.of(),
             new RecordingEffects<>(output -> {}));
 
     @Test

@@ -92,7 +92,6 @@ class ReminderSchedulerFuzzTests {
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports,
-                (group, before, after) -> List.of(),
                 new RecordingEffects<>(output -> {}));
         ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),

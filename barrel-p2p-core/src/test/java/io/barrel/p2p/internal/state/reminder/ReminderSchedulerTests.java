@@ -70,7 +70,6 @@ class ReminderSchedulerTests {
             new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,
-            (group, before, after) -> List.of(),
             new RecordingEffects<>(output -> {}));
     private final ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(2).build(),

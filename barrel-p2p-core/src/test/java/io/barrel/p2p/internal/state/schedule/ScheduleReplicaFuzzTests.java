@@ -99,7 +99,6 @@ class ScheduleReplicaFuzzTests {
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports,
-                (group, before, after) -> List.of(),
                 new RecordingEffects<>(output -> {}));
         ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),

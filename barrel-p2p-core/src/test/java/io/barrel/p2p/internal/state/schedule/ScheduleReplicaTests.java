@@ -87,7 +87,6 @@ class ScheduleReplicaTests {
             new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,
-            (group, before, after) -> List.of(),
             new RecordingEffects<>(output -> {}));
     private final ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(1).build(),

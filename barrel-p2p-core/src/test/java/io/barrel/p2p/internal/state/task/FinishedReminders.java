@@ -96,7 +96,6 @@ class FinishedReminders {
                             new GroupScopes(Scope.NONE, anyGroup -> true),
                             ReplicaConfig.DEFAULT,
                             ports,
-                            (group, before, after) -> List.of(),
                             new RecordingEffects<>(output -> {}))
                     .view();
             replica = StandaloneReplica.started(new ScheduleReplica(
