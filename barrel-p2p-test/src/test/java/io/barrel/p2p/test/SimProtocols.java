@@ -21,9 +21,9 @@ import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.map.MapsReplica;
-import io.barrel.p2p.internal.state.revocation.IssuedRevocation;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.internal.state.revocation.Revoke;
+import io.barrel.p2p.internal.state.revocation.SignedRevocation;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.service.ServiceReplica;
 import io.barrel.p2p.roster.Member;
@@ -232,7 +232,7 @@ public final class SimProtocols {
     /** A node revokes another. */
     public void revoke(int node, NodeIdentity identity, NodeId revoked, String reason) {
         SimNode issuer = network.node(node);
-        IssuedRevocation revocation =
+        SignedRevocation revocation =
                 issuer.revocations().issue(identity, revoked, List.of(), reason, network.wall(issuer));
         network.dispatch(issuer, () -> network.input(issuer, new NodeInput.Execute(new Revoke(revocation))));
     }

@@ -8,9 +8,9 @@ import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
-import io.barrel.p2p.internal.state.revocation.IssuedRevocation;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.internal.state.revocation.Revoke;
+import io.barrel.p2p.internal.state.revocation.SignedRevocation;
 import io.barrel.p2p.revocation.Revocation;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.security.Pin;
@@ -95,7 +95,7 @@ public final class RevocationManager implements Revocations {
 
     @Override
     public CompletionStage<Revocation> revoke(NodeId node, String reason) {
-        IssuedRevocation sealed;
+        SignedRevocation sealed;
         try {
             sealed = registry.issue(identity.get(), node, keysOf(node), reason, clock.millis());
         } catch (IllegalStateException full) {
@@ -107,7 +107,7 @@ public final class RevocationManager implements Revocations {
                 LoopCall.Task.of(
                         request -> {
                             machine.accept(new NodeInput.Execute(new Revoke(sealed)));
-                            write(sealed.revocation(), request);
+                            write(sealed.toRevocation(Revocation.Effect.IN_FORCE), request);
                         },
                         full -> new IllegalStateException("Cannot revoke " + node + ": " + full + ", try again later"),
                         () -> new IllegalStateException("The node stopped before the revocation was written")));

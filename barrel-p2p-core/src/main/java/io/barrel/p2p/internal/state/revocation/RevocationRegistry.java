@@ -10,7 +10,6 @@ import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,7 +74,7 @@ public final class RevocationRegistry implements RevocationCheck {
     /** All revocations, newest first. */
     public List<Revocation> all() {
         List<Revocation> all = new ArrayList<>();
-        held().forEach(revocation -> all.add(toRevocation(revocation)));
+        held().forEach(revocation -> all.add(revocation.signed().toRevocation(effect(revocation))));
         all.sort(NEWEST_FIRST);
         return all;
     }
@@ -141,7 +140,7 @@ public final class RevocationRegistry implements RevocationCheck {
      * @throws MalformedInputException if the reason exceeds its bounds
      * @throws IllegalStateException if there are too many revocations
      */
-    public IssuedRevocation issue(
+    public SignedRevocation issue(
             NodeIdentity identity, NodeId node, Collection<String> keys, String reason, long wallMillis) {
         if (node.equals(self)) {
             throw new IllegalArgumentException(node + " is this node, and a node does not revoke itself");
@@ -167,8 +166,7 @@ public final class RevocationRegistry implements RevocationCheck {
         long issuedAt = former == null
                 ? wallMillis
                 : Math.max(wallMillis, former.signed().issuedAt() + 1);
-        return new IssuedRevocation(
-                SignedRevocation.sign(identity, cluster, self, node, List.copyOf(revokedKeys), signedReason, issuedAt));
+        return SignedRevocation.sign(identity, cluster, self, node, List.copyOf(revokedKeys), signedReason, issuedAt);
     }
 
     /**
@@ -232,18 +230,6 @@ public final class RevocationRegistry implements RevocationCheck {
             revocation.signed().keys().stream().filter(revocation::barsKey).forEach(keys::add);
         }
         return new DenyList(Set.copyOf(nodes), Set.copyOf(keys), inForce);
-    }
-
-    private Revocation toRevocation(StoredRevocation revocation) {
-        SignedRevocation signed = revocation.signed();
-        return new Revocation(
-                signed.node(),
-                signed.keys(),
-                ReasonText.decode(signed.reason()),
-                Instant.ofEpochMilli(signed.issuedAt()),
-                signed.issuer(),
-                signed.issuerKey().fingerprint(),
-                effect(revocation));
     }
 
     private Effect effect(StoredRevocation revocation) {

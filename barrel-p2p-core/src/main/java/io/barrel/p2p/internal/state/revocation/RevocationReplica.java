@@ -99,7 +99,7 @@ public final class RevocationReplica implements ReplicatedState {
             replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute submitted) {
             Revoke command = (Revoke) submitted.command();
-            issue(command.revocation().signed());
+            issue(command.revocation());
             effects.emit(new StateOutput.CommandCompleted(command, CommandResult.DONE));
         } else if (input instanceof StateInput.MemberChanged
                 || input instanceof StateInput.IncarnationChanged

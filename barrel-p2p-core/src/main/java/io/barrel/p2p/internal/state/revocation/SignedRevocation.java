@@ -2,12 +2,14 @@ package io.barrel.p2p.internal.state.revocation;
 
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.revocation.Revocation;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -23,7 +25,7 @@ import java.util.List;
  *     the greater counts
  * @param signature over {@link #message}
  */
-record SignedRevocation(
+public record SignedRevocation(
         PublicKey issuerKey,
         NodeId issuer,
         NodeId node,
@@ -40,7 +42,7 @@ record SignedRevocation(
 
     private static final byte[] LABEL = "barrel-p2p revocation v1\0".getBytes(StandardCharsets.US_ASCII);
 
-    SignedRevocation {
+    public SignedRevocation {
         keys = List.copyOf(keys);
         if (issuedAt < 0 || issuedAt > MAX_ISSUED_AT) {
             throw new MalformedInputException(
@@ -108,6 +110,12 @@ record SignedRevocation(
         field(message, nodeBytes).putLong(issuedAt).putShort((short) keys.size());
         keys.forEach(key -> message.put(HexFormat.of().parseHex(key)));
         return field(message, reasonBytes).array();
+    }
+
+    /** The revocation as the application sees it. */
+    public Revocation toRevocation(Revocation.Effect effect) {
+        Instant issued = Instant.ofEpochMilli(issuedAt);
+        return new Revocation(node, keys, ReasonText.decode(reason), issued, issuer, issuerKey.fingerprint(), effect);
     }
 
     private static ByteBuffer field(ByteBuffer to, byte[] bytes) {

@@ -63,9 +63,9 @@ class RevocationRegistryTests {
 
     @Test
     void localRevocationAlwaysApplies() {
-        IssuedRevocation local = registry.issue(STRANGER, THIEF, List.of(), "stolen", 1);
+        SignedRevocation local = registry.issue(STRANGER, THIEF, List.of(), "stolen", 1);
 
-        assertThat(registry.add(local.signed(), true)).isTrue();
+        assertThat(registry.add(local, true)).isTrue();
 
         assertThat(registry.isNodeRevoked(THIEF)).isTrue();
         assertThat(registry.entries()).hasSize(1);
@@ -133,10 +133,9 @@ class RevocationRegistryTests {
 
     @Test
     void aLaterRevocationByThisNodeBlocksTheFormerKeysAsWell() {
-        registry.add(registry.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5).signed(), true);
+        registry.add(registry.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5), true);
 
-        SignedRevocation later = registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3)
-                .signed();
+        SignedRevocation later = registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3);
 
         assertThat(later.keys()).containsExactly(KEY, OTHER_KEY);
         assertThat(later.issuedAt()).isEqualTo(6);
@@ -183,9 +182,7 @@ class RevocationRegistryTests {
         assertThatIllegalStateException()
                 .isThrownBy(() -> full.issue(ADMIN, THIEF, List.of(), "stolen", 1))
                 .withMessageContaining("4096");
-        assertThat(full.issue(ADMIN, NodeId.of("n7@b"), List.of(), "again", 1)
-                        .revocation()
-                        .node())
+        assertThat(full.issue(ADMIN, NodeId.of("n7@b"), List.of(), "again", 1).node())
                 .isEqualTo(NodeId.of("n7@b"));
     }
 }
