@@ -195,7 +195,7 @@ public final class NodeMachine {
     private void checkClock(ProtocolInput input) {
         NodeTime.Change change = time.check(input, context.now, witnesses);
         if (time.shouldAsk(context.now)) {
-            steps.add(() -> witnesses.ask(time.wallMillis()));
+            steps.add(() -> witnesses.ask(time.clock().wallMillis()));
         }
         if (change == NodeTime.Change.NONE) {
             steps.add(() -> dispatch(input));
@@ -203,7 +203,7 @@ public final class NodeMachine {
         }
         if (change != NodeTime.Change.SET_BACK) {
             // Jobs and reminders learn of lost seats before they see the time.
-            states.onWakeUp(new NodeTimer.WakeState(ClaimReplica.NAME), context.now);
+            states.enqueue(ClaimReplica.NAME, new StateInput.WakeUp(), context.now);
         }
         steps.add(() -> {
             onClockChanged(change);
@@ -266,13 +266,13 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.Execute execute) {
             states.enqueue(execute.commands(), context.now);
         } else if (input instanceof NodeInput.Restored restored) {
-            states.onRestored(restored, context.now);
+            states.enqueue(restored.stateName(), new ReplicaInput.Restored(self, restored.entries()), context.now);
         } else if (input instanceof NodeInput.RewriteAll) {
             states.enqueue(new ReplicaInput.RewriteAll(), context.now);
         } else if (input instanceof NodeInput.ContactsTried tried) {
             states.onContactsTried(tried, context.now);
         } else if (input instanceof NodeInput.OfSync syncInput) {
-            states.sync(syncInput, context.now);
+            states.enqueue(syncInput.stateName(), syncInput.input(), context.now);
         } else if (input instanceof NodeInput.HandOver begin) {
             handOver.begin(begin.timeoutMillis(), context.now);
         } else if (input instanceof NodeInput.ContactFound found) {
@@ -302,9 +302,9 @@ public final class NodeMachine {
         } else if (timer instanceof RosterTimer rosterTimer) {
             roster.enqueue(replica -> replica.onTimer(rosterTimer));
         } else if (timer instanceof NodeTimer.OfState stateTimer) {
-            states.onTimer(stateTimer, context.now);
+            states.enqueue(stateTimer.stateName(), new ReplicaInput.TimerFired(stateTimer.timer()), context.now);
         } else if (timer instanceof NodeTimer.WakeState wake) {
-            states.onWakeUp(wake, context.now);
+            states.enqueue(wake.stateName(), new StateInput.WakeUp(), context.now);
         } else if (timer instanceof RelayTimer relayTimer) {
             exchange.onTimer(relayTimer);
         } else if (timer instanceof NodeTimer.Heartbeat) {
@@ -342,7 +342,8 @@ public final class NodeMachine {
             roster.enqueue(replica -> replica.onReceived(from, frame.message()));
         } else {
             handOver.onSyncMessage(from, context.now);
-            states.onReceived(from, frame, context.now);
+            states.enqueue(
+                    frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.state()), context.now);
         }
     }
 
@@ -410,7 +411,7 @@ public final class NodeMachine {
     }
 
     private void onRosterChanged(NodeId node) {
-        states.onRosterChanged(node, roster().view().member(node).orElse(null), time.millis());
+        states.onRosterChanged(node, roster().view().member(node).orElse(null), time.clock().millis());
     }
 
     private void apply(StateOutput output) {

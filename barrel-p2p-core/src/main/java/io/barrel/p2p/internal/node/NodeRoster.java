@@ -49,11 +49,11 @@ final class NodeRoster {
                 context.settings.keepAliveMillis(),
                 context.settings.idleMillis(),
                 context.ports.links(),
-                time::millis,
-                time.pauses(),
+                time.clock()::millis,
+                time.clock().pauses(),
                 context.ports.random(),
                 context.effects.nested(
-                        (to, message) -> new ReplicaFrame(ROSTER, message, time.wallMillis()),
+                        (to, message) -> new ReplicaFrame(ROSTER, message, time.clock().wallMillis()),
                         timer -> timer,
                         this::apply));
     }

@@ -56,27 +56,8 @@ final class NodeTime {
         return hybridClock;
     }
 
-    /** The time of day, corrected by what is known of this node's clock. */
-    long millis() {
-        return clock.millis();
-    }
-
-    /** The time of the wall clock, right or wrong, for other nodes. */
-    long wallMillis() {
-        return clock.wallMillis();
-    }
-
-    /** Whether the clock is so far ahead that others refuse what this node writes. */
-    boolean isTooFarAhead() {
-        return clock.isTooFarAhead();
-    }
-
     NodeClock clock() {
         return clock;
-    }
-
-    PauseDetector pauses() {
-        return clock.pauses();
     }
 
     /** A linked node reports its time itself, and only that counts. */
@@ -130,7 +111,7 @@ final class NodeTime {
 
     /** Checks the clock before an input is handled. */
     Change check(ProtocolInput input, long now, NodeClock.Witnesses witnesses) {
-        boolean wasInDoubt = pauses().isInDoubt();
+        boolean wasInDoubt = clock.pauses().isInDoubt();
         stepped = clock.advance(now);
         readHandshake(input);
         readMessage(input);
@@ -138,7 +119,7 @@ final class NodeTime {
             clock.onDatabaseClock(read.wallMillis());
         }
         long step = clock.decide(witnesses);
-        boolean resumed = pauses.poll() != null || wasInDoubt != pauses().isInDoubt();
+        boolean resumed = pauses.poll() != null || wasInDoubt != clock.pauses().isInDoubt();
         ClockSkewReport report = clock.nextReport();
         if (report.subject() != ClockSkewReport.Subject.NONE) {
             effects.onClockSkew(report);

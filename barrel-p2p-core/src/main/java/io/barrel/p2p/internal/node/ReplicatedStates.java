@@ -66,7 +66,6 @@ final class ReplicatedStates {
     private final Map<String, ReplicatedState> states = new LinkedHashMap<>();
     private final BiConsumer<String, ByteBuffer> publish;
     private final Consumer<StateOutput> others;
-    private final NodeId self;
     private final List<DurableState> durable = new ArrayList<>();
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
     private final BooleanSupplier hasNeighbours;
@@ -106,7 +105,7 @@ final class ReplicatedStates {
         this.handedOver = handedOver;
         this.publish = publish;
         this.others = others;
-        this.self = settings.self().node();
+        NodeId self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
         IntSupplier members =
                 () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT);
@@ -118,19 +117,19 @@ final class ReplicatedStates {
                     self,
                     settings.incarnation(),
                     hybridClock,
-                    time::millis,
-                    time::isTooFarAhead,
+                    clock::millis,
+                    clock::isTooFarAhead,
                     node -> liveness(roster, ports, node),
                     ports.random(),
                     members,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
-                    time.pauses());
+                    clock.pauses());
             StatePorts statePorts = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);
             SyncPorts sync = new SyncPorts(
                     self,
-                    time::millis,
+                    clock::millis,
                     ports.memory().data(),
                     SyncPorts.MAX_TOMBSTONES,
                     claim.arrivalTimeout().toMillis(),
@@ -144,7 +143,7 @@ final class ReplicatedStates {
                     PartConfigs.find(settings.stateConfigs(), SharedStoreConfig.class)
                             .map(shared -> shared.reconcilePeriod().toMillis())
                             .orElse(0L),
-                    time.pauses());
+                    clock.pauses());
             add(new ServiceReplica(settings.replica(), statePorts, outputsOf(ServiceReplica.NAME)));
             Scope scope = settings.options(Scope.class, Scope.NONE);
             ClaimReplica claims = new ClaimReplica(
@@ -184,11 +183,6 @@ final class ReplicatedStates {
     /** Passes an input to the durable states. */
     void sync(SyncInput input, long now) {
         durable.forEach(state -> enqueue(state.name(), input, now));
-    }
-
-    /** Passes an input to one durable state. */
-    void sync(NodeInput.OfSync input, long now) {
-        enqueue(input.stateName(), input.input(), now);
     }
 
     /** Notifies the states that wait for other nodes at the start. */
@@ -272,7 +266,8 @@ final class ReplicatedStates {
         states.values().forEach(state -> context.steps.add(() -> state.handle(input, now)));
     }
 
-    private void enqueue(String name, StateInput input, long now) {
+    /** Passes an input to one state. Ignored if this version does not have that state. */
+    void enqueue(String name, StateInput input, long now) {
         ReplicatedState state = states.get(name);
         if (state != null) {
             context.steps.add(() -> state.handle(input, now));
@@ -332,24 +327,6 @@ final class ReplicatedStates {
     private void complete(StateCommand command, CommandResult result) {
         executing = null;
         context.effects.onCommandCompleted(command, result);
-    }
-
-    /** A message of a neighbour arrived. Ignored if this node does not have that state. */
-    void onReceived(NodeId from, ReplicaFrame frame, long now) {
-        enqueue(frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.state()), now);
-    }
-
-    /** What a state had on disk. Ignored if this version does not have that state. */
-    void onRestored(NodeInput.Restored restored, long now) {
-        enqueue(restored.stateName(), new ReplicaInput.Restored(self, restored.entries()), now);
-    }
-
-    void onTimer(NodeTimer.OfState timer, long now) {
-        enqueue(timer.stateName(), new ReplicaInput.TimerFired(timer.timer()), now);
-    }
-
-    void onWakeUp(NodeTimer.WakeState timer, long now) {
-        enqueue(timer.stateName(), new StateInput.WakeUp(), now);
     }
 
     /**

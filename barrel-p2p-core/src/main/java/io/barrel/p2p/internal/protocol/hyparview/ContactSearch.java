@@ -53,14 +53,8 @@ final class ContactSearch {
         }
     }
 
-    /** A contact was reached; it is not known yet whether it accepts this node. */
-    void onReached(long now) {
-        searching = false;
-        backOff(now);
-    }
-
-    /** No contact was reached, or it refused. */
-    void onFailed(long now) {
+    /** The search has reached a contact or none, or the contact has refused. It backs off until {@link #onJoined}. */
+    void onEnded(long now) {
         searching = false;
         backOff(now);
     }

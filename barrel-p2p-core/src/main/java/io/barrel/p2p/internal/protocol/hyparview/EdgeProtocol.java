@@ -144,7 +144,7 @@ final class EdgeProtocol {
         }
         passive.recordRefusal(by.node(), now);
         if (local.cause() == Cause.JOIN) {
-            contacts.onFailed(now);
+            contacts.onEnded(now);
         }
     }
 

@@ -70,7 +70,7 @@ final class EdgeRequests {
             withdraw(local);
         }
         if (proposals.isFull()) {
-            contacts.onFailed(now);
+            contacts.onEnded(now);
             return;
         }
         sendProposal(open(contact, Cause.JOIN), now);
@@ -207,7 +207,7 @@ final class EdgeRequests {
     void abandon(Proposal local, long now) {
         withdraw(local);
         if (local.cause() == Cause.JOIN) {
-            contacts.onFailed(now);
+            contacts.onEnded(now);
         }
     }
 

@@ -101,7 +101,7 @@ public final class HyParView {
         } else if (input instanceof MembershipInput.ContactReached reached) {
             onContactReached(reached.contact(), now);
         } else if (input instanceof MembershipInput.NoContact) {
-            contacts.onFailed(now);
+            contacts.onEnded(now);
         } else if (input instanceof MembershipInput.UnknownEdge unknown) {
             onUnknownEdge(unknown.from(), unknown.edge(), now);
         } else if (input instanceof MembershipInput.TrackLost trackLost) {
@@ -264,7 +264,7 @@ public final class HyParView {
     }
 
     private void onContactReached(Peer contact, long now) {
-        contacts.onReached(now);
+        contacts.onEnded(now);
         if (!context.isSelf(contact.node())) {
             begin();
             requests.joinThrough(contact, now);

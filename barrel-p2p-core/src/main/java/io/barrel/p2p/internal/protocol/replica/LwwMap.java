@@ -66,7 +66,7 @@ public final class LwwMap {
         this.self = ports.self();
         this.clock = ports.clock();
         this.policy = new LwwPolicy(clock, ReplicaPolicy.activeMillis(config), rules, true);
-        this.replica = new Replica(config, policy, new LwwDurableRules(policy, rules), sync, ports.random(), effects);
+        this.replica = new Replica(config, policy, policy, sync, ports.random(), effects);
     }
 
     /** The node that wrote an entry of such a map, as the entry says. */
