@@ -9,7 +9,7 @@ public enum FileFailure {
     TOO_LARGE,
     /** Refused: the content changed between computing its checksum and sending it. */
     CHECKSUM_MISMATCH,
-    /** No longer reported: a receiver now takes files of equal content at the same time. */
+    /** Never reported: a receiver accepts several files at the same time, even if their content is equal. */
     BUSY,
     /** The {@link FileHandler} threw an exception. The receiver has logged it and deleted the file. */
     HANDLER_FAILED,
