@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.CallbackKind;
@@ -245,9 +246,9 @@ public final class Claims implements Capability {
         live = null;
     }
 
-    /** As {@link #execute(CallbackKind, Runnable)}, to {@linkplain CallbackKind#PLANNING plan} jobs and reminders. */
-    public void execute(Runnable task) {
-        execute(CallbackKind.PLANNING, task);
+    /** Computes a plan off the loop. If there is no thread for it, it is requested again later. */
+    public void plan(Runnable task) {
+        Tasks.executeOrDrop(planning -> execute(CallbackKind.PLANNING, planning), task);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.leader;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.LeaseKeeper;
 import io.barrel.p2p.internal.client.lease.Leases;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -248,10 +248,7 @@ final class Campaign implements SeatListener {
                 return;
             }
             queued = true;
-            try {
-                claims.execute(CallbackKind.LEADERS, this::run);
-            } catch (RejectedExecutionException e) {
-                log.atDebug().setCause(e).log("There are too many tasks, or the node is not running");
+            if (!Tasks.executeOrDrop(task -> claims.execute(CallbackKind.LEADERS, task), this::run)) {
                 queued = false;
             }
         }

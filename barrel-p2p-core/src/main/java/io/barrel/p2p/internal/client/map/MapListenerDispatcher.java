@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.map;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.map.MapListener;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -117,11 +117,8 @@ final class MapListenerDispatcher<K, V> {
 
     private void scheduleDrain() {
         if (!closed && !suspended && !queue.isEmpty() && task.compareAndSet(Task.NONE, Task.QUEUED)) {
-            try {
-                executor.execute(this::run);
-            } catch (RejectedExecutionException e) {
+            if (!Tasks.executeOrDrop(executor, this::run)) {
                 task.set(Task.NONE);
-                log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
                 if (map.isRunning()) {
                     // Otherwise it begins again with the next start.
                     retryExecutor.execute(this::scheduleDrain);

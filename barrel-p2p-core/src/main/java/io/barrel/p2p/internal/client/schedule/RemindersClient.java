@@ -60,7 +60,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -447,7 +446,7 @@ public final class RemindersClient implements Reminders, Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof ReminderPlanRequest request) {
-            plan(request);
+            claims.plan(() -> computePlan(request));
         } else if (notice instanceof LeaseWanted lease && ReminderTopic.NAMES.matches(lease.group())) {
             leases.onWanted(lease.group(), lease.wanted());
         } else if (notice instanceof TaskNotice taskNotice && !taskNotice.isJob()) {
@@ -458,15 +457,6 @@ public final class RemindersClient implements Reminders, Capability {
             } else {
                 throw new UnhandledCaseException(taskNotice);
             }
-        }
-    }
-
-    private void plan(ReminderPlanRequest request) {
-        try {
-            claims.execute(() -> computePlan(request));
-        } catch (RejectedExecutionException e) {
-            // The plan is requested again later.
-            log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
         }
     }
 

@@ -329,21 +329,12 @@ public final class SchedulesClient implements Schedules, Capability {
             leases.onWanted(lease.group(), lease.wanted());
         } else if (notice instanceof ScheduleNotice scheduleNotice) {
             if (scheduleNotice instanceof ScheduleNotice.PlanRequested request) {
-                // If this is rejected, the plan is requested again later.
-                submitPlanning(() -> computePlan(request));
+                claims.plan(() -> computePlan(request));
             } else if (scheduleNotice instanceof ScheduleNotice.Retired) {
                 claims.complete(retired, null);
             } else {
                 throw new UnhandledCaseException(scheduleNotice);
             }
-        }
-    }
-
-    private void submitPlanning(Runnable task) {
-        try {
-            claims.execute(task);
-        } catch (RejectedExecutionException e) {
-            log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
         }
     }
 

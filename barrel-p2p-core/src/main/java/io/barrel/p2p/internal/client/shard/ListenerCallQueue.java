@@ -1,21 +1,17 @@
 package io.barrel.p2p.internal.client.shard;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A FIFO queue of listener calls with a bounded number of workers. It limits how many threads of a shared executor one
  * method of one listener takes. A call that is already queued is not added again. Any thread.
  */
 final class ListenerCallQueue {
-
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.shard.CallQueue");
 
     private final int maxWorkers;
     private final Executor executor;
@@ -67,10 +63,7 @@ final class ListenerCallQueue {
             workers++;
             workerGeneration = generation;
         }
-        try {
-            executor.execute(() -> work(workerGeneration));
-        } catch (RejectedExecutionException e) {
-            log.atDebug().setCause(e).log("The node is stopping, so a shard listener gets no further thread");
+        if (!Tasks.executeOrDrop(executor, () -> work(workerGeneration))) {
             synchronized (this) {
                 workers -= workerGeneration == generation ? 1 : 0;
             }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.address;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -12,7 +13,6 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -85,21 +85,13 @@ public final class AddressMonitor {
             decide(null);
             return;
         }
-        try {
-            worker.execute(this::scan);
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("The address is not checked: the node is stopping");
-        }
+        Tasks.executeOrDrop(worker, this::scan);
     }
 
     /** On the worker. */
     private void scan() {
         LocalAddresses now = localAddresses();
-        try {
-            loop.execute(() -> decide(now));
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("The address is not needed: the node is stopping");
-        }
+        Tasks.executeOrDrop(loop, () -> decide(now));
     }
 
     private @Nullable LocalAddresses localAddresses() {

@@ -1,9 +1,9 @@
 package io.barrel.p2p.internal.io.disk;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,11 +47,7 @@ public final class TimestampReservation {
         }
         long next = HybridClock.later(timestamp, stepMillis);
         reserved = next;
-        try {
-            disk.execute(() -> save(next));
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("No more timestamps are reserved: the disk does not keep up, or the node is stopping");
-        }
+        Tasks.executeOrDrop(disk, () -> save(next));
     }
 
     /** Timestamps continue from an earlier one, because the clock was ahead. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
@@ -16,18 +17,13 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One dial request: resolves the host, tries its addresses, gives the first QUIC connection that is up to
  * authentication and closes the others. If the wrong node answers, it tries the other addresses. Ends exactly once.
  */
 final class Dial implements HandshakeDriver.DialHandle {
-
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.Dial");
 
     private final Dialler dialler;
     private final ConnectionRegistry connections;
@@ -128,12 +124,8 @@ final class Dial implements HandshakeDriver.DialHandle {
     }
 
     private void execute(Runnable task) {
-        try {
-            loop.execute(LinkageGuard.task(task));
-        } catch (RejectedExecutionException e) {
-            // The transport has closed, and has failed this dial before that.
-            log.atDebug().addKeyValue("address", request.address()).log("A name resolved after the close");
-        }
+        // A transport that has closed has failed this dial before that.
+        Tasks.executeOrDrop(loop, LinkageGuard.task(task));
     }
 
     private void startTimeout() {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.IdleDetector;
@@ -14,7 +15,6 @@ import io.netty.incubator.codec.quic.QuicConnectionPathStats;
 import io.netty.incubator.codec.quic.QuicConnectionStats;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -267,15 +267,10 @@ final class KeepAlive {
         if (channel.eventLoop().inEventLoop()) {
             sampleIfOpen();
         } else if (sampleDue.compareAndSet(false, true)) {
-            try {
-                connection.connections().execute(() -> {
-                    sampleDue.set(false);
-                    sampleIfOpen();
-                });
-            } catch (RejectedExecutionException e) {
-                // The transport is closed; the last statistics are returned.
-                return snapshot();
-            }
+            Tasks.executeOrDrop(connection.connections()::execute, () -> {
+                sampleDue.set(false);
+                sampleIfOpen();
+            });
         }
         return snapshot();
     }

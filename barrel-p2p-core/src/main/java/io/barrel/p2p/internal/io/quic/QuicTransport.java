@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.io.quic;
 
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.DialRequest;
@@ -25,7 +26,6 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -209,11 +209,7 @@ final class QuicTransport implements TransportProvider.Bound {
             throw new IllegalStateException("close would wait for the loop it is called on");
         }
         if (closing.compareAndSet(false, true)) {
-            try {
-                eventLoop.execute(() -> beginClose(reason, graceMillis));
-            } catch (RejectedExecutionException e) {
-                log.atDebug().log("The loop has ended before its transport");
-            }
+            Tasks.executeOrDrop(eventLoop, () -> beginClose(reason, graceMillis));
         }
         // A loop on which closing failed would never end.
         if (group.terminationFuture().awaitUninterruptibly(graceMillis + FINAL_GRACE_MILLIS)) {

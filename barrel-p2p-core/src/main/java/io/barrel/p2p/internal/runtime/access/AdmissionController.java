@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.access;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -99,13 +100,7 @@ public final class AdmissionController {
         /** Off the loop. */
         void evaluate() {
             AuthFailure refusal = policies.stream().allMatch(this::admits) ? null : AuthFailure.REJECTED;
-            try {
-                loop.execute(() -> complete(refusal));
-            } catch (RejectedExecutionException e) {
-                log.atDebug()
-                        .addKeyValue("peer", candidate.node())
-                        .log("The answer of the admission policies is not needed: the node is stopping");
-            }
+            Tasks.executeOrDrop(loop, () -> complete(refusal));
         }
 
         private boolean admits(AdmissionPolicy policy) {

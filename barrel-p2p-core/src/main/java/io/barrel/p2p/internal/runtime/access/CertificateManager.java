@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.access;
 
 import io.barrel.p2p.event.KeyRotated;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.keys.NodeKeys;
@@ -99,7 +100,7 @@ public final class CertificateManager {
     public synchronized void onChanged() {
         // Read here, so that the later one of two simultaneous changes counts, in whatever order they get here.
         use(keys.certificate());
-        renewLinks();
+        Tasks.executeOrDrop(loop, ports.renewLinks());
     }
 
     private synchronized void onSourceChanged(NodeCertificate next) {
@@ -117,20 +118,12 @@ public final class CertificateManager {
             return;
         }
         keys.replaceCertificate(next);
-        renewLinks();
+        Tasks.executeOrDrop(loop, ports.renewLinks());
         ports.events().accept(new KeyRotated(KeyRotated.Kind.CERTIFICATE, next.fingerprint()));
     }
 
     private void use(NodeCertificate certificate) {
         transport.certificate(certificate.privateKey(), certificate.x509());
-    }
-
-    private void renewLinks() {
-        try {
-            loop.execute(ports.renewLinks());
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("Links are not replaced: the node is stopping");
-        }
     }
 
     private void check() {

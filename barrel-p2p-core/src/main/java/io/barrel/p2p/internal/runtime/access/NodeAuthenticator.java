@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.runtime.access;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerKeySucceeded;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -127,19 +128,11 @@ public final class NodeAuthenticator implements Authenticator {
         try {
             disk.execute(() -> {
                 AuthFailure refusal = pin(change);
-                runOnLoop(node, () -> callback.accept(refusal));
+                Tasks.executeOrDrop(loop, () -> callback.accept(refusal));
             });
         } catch (RejectedExecutionException e) {
             onPinFailed(node, "the disk does not keep up", "Check the disk of the key directory.");
             callback.accept(AuthFailure.INTERNAL_ERROR);
-        }
-    }
-
-    private void runOnLoop(NodeId node, Runnable callback) {
-        try {
-            loop.execute(callback);
-        } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("peer", node).log("The result of pinning is not needed: the node is stopping");
         }
     }
 

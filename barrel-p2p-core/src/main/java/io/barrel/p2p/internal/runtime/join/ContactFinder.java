@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
@@ -154,11 +155,7 @@ public final class ContactFinder {
     }
 
     private void runOnLoop(Runnable event) {
-        try {
-            loop.execute(event);
-        } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("node", self.get().node()).log("Contacts are not needed: the node is stopping");
-        }
+        Tasks.executeOrDrop(loop, event);
     }
 
     /**

@@ -1,25 +1,21 @@
 package io.barrel.p2p.internal.runtime.join;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
 import io.barrel.p2p.internal.io.discovery.StaleEndpoint;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps this node registered with the discovery backends, from its start until it leaves. Any thread. */
 public final class DiscoveryAnnouncer {
 
     /** How long the start waits until the node is announced, because a file server may not answer at all. */
     private static final long START_TIMEOUT_MILLIS = 2_000;
-
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.AnnouncementUpkeep");
 
     private final DiscoveryChain discovery;
     private final ExecutorService worker;
@@ -61,30 +57,30 @@ public final class DiscoveryAnnouncer {
             }
         };
         loop.schedule(begin, START_TIMEOUT_MILLIS);
-        inBackground(() -> {
+        Tasks.executeOrDrop(worker, () -> {
             announce();
-            loop.execute(begin);
+            Tasks.executeOrDrop(loop, begin);
         });
         renewLater();
     }
 
     /** Announces the node again after {@link #withdraw}. */
     public void resume() {
-        inBackground(this::announce);
+        Tasks.executeOrDrop(worker, this::announce);
     }
 
     /** The node has another address now, which replaces the announced one. */
     public void onAddressChanged() {
-        inBackground(() -> {
+        Tasks.executeOrDrop(worker, () -> {
             if (announced) {
                 announce();
             }
         });
     }
 
-    /** Withdraws the announcement. */
+    /** Withdraws the announcement. Best effort: otherwise others find out that the node is gone. */
     public void withdraw() {
-        inBackground(() -> {
+        Tasks.executeOrDrop(worker, () -> {
             announced = false;
             discovery.withdraw(self.get().node());
         });
@@ -98,7 +94,7 @@ public final class DiscoveryAnnouncer {
     private void renewLater() {
         loop.schedule(
                 () -> {
-                    inBackground(this::renew);
+                    Tasks.executeOrDrop(worker, this::renew);
                     renewLater();
                 },
                 DiscoveryChain.RENEWAL.toMillis());
@@ -108,33 +104,12 @@ public final class DiscoveryAnnouncer {
         if (announced) {
             discovery.renew(self.get());
             List<StaleEndpoint> outdated = discovery.outdated();
-            loop.execute(() -> staleEndpoints.accept(outdated));
+            Tasks.executeOrDrop(loop, () -> staleEndpoints.accept(outdated));
         }
     }
 
     /** Removes the file of a node that is gone. */
     public void remove(StaleEndpoint outdated) {
-        inBackground(() -> discovery.remove(outdated));
-    }
-
-    /**
-     * Best effort: a node that stops has withdrawn its announcement, or others find out that it is gone.
-     */
-    private void inBackground(Runnable task) {
-        try {
-            worker.execute(() -> run(task));
-        } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("node", self.get().node()).log("Discovery is not updated: the node is stopping");
-        }
-    }
-
-    private void run(Runnable task) {
-        try {
-            task.run();
-        } catch (RejectedExecutionException e) {
-            log.atDebug()
-                    .addKeyValue("node", self.get().node())
-                    .log("The result of discovery is not needed: the node is stopping");
-        }
+        Tasks.executeOrDrop(worker, () -> discovery.remove(outdated));
     }
 }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Finding;
@@ -24,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +156,7 @@ public final class RegistryMonitor implements RegistryCheck {
                 accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
         List<Consumer<Boolean>> callers = List.copyOf(waiting);
         waiting.clear();
-        execute(worker, () -> refresh(update, claims, callers));
+        Tasks.executeOrDrop(worker, () -> refresh(update, claims, callers));
     }
 
     private Update nextUpdate() {
@@ -179,21 +179,13 @@ public final class RegistryMonitor implements RegistryCheck {
             if (claims) {
                 registry.claim();
             }
-            execute(loop, () -> {
+            Tasks.executeOrDrop(loop, () -> {
                 claimed |= claims;
                 onRead(true, current, callers);
             });
         } catch (IOException e) {
             log.atDebug().setCause(e).log("Cannot use {}", registry.location());
-            execute(loop, () -> onRead(false, false, callers));
-        }
-    }
-
-    private static void execute(Executor executor, Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("The registry is not needed: the node is stopping");
+            Tasks.executeOrDrop(loop, () -> onRead(false, false, callers));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.storage;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
@@ -146,23 +147,20 @@ final class SharedStoreCalls {
 
     /** Makes a last call, and closes the store and its thread. After the loop has ended. */
     void close(Consumer<SharedStore> last, long graceMillis) {
-        try {
-            thread.execute(() -> {
-                try {
-                    last.accept(store);
-                } catch (RuntimeException e) {
-                    log.atWarn()
-                            .log(
-                                    "The last changes before the shutdown are not in the database: {}. Running nodes that"
-                                            + " have them write them later",
-                                    rootMessage(e));
-                } finally {
-                    store.close();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            // The process counts as killed.
-        }
+        // If it is dropped, the process counts as killed.
+        Tasks.executeOrDrop(thread, () -> {
+            try {
+                last.accept(store);
+            } catch (RuntimeException e) {
+                log.atWarn()
+                        .log(
+                                "The last changes before the shutdown are not in the database: {}. Running nodes that"
+                                        + " have them write them later",
+                                rootMessage(e));
+            } finally {
+                store.close();
+            }
+        });
         abandoned = true;
         ExecutorShutdown.close(thread, graceMillis);
     }

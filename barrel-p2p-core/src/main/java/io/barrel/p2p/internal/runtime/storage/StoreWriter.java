@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.storage;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
@@ -22,7 +23,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -223,14 +223,10 @@ public final class StoreWriter {
             int caused = 2 * batch.changes().size() + (int) (batch.bytes() / BYTES_PER_DEFERRED);
             deferred.moveTo(batch, Math.max(caused, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE));
         }
-        try {
-            disk.execute(() -> {
-                WriteResult result = attempt(batch);
-                requests.post(() -> onWritten(batch, result));
-            });
-        } catch (RejectedExecutionException e) {
-            log.atDebug().log("Nothing more is written: the node is stopping");
-        }
+        Tasks.executeOrDrop(disk, () -> {
+            WriteResult result = attempt(batch);
+            requests.post(() -> onWritten(batch, result));
+        });
     }
 
     private void setAside(WriteBatch batch) {
@@ -283,19 +279,15 @@ public final class StoreWriter {
     /** Writes what waits, and closes the store and its thread. After the loop has ended. */
     public void close(long graceMillis) {
         WriteBatch last = commits.unwritten();
-        try {
-            disk.execute(() -> {
-                if (!last.isEmpty() && attempt(last).failure() != null) {
-                    log.atWarn()
-                            .log(
-                                    "The last changes to jobs, reminders and maps before the shutdown are not on disk; only"
-                                            + " other running nodes have them");
-                }
-                store.close();
-            });
-        } catch (RejectedExecutionException e) {
-            // The process counts as killed.
-        }
+        // If it is dropped, the process counts as killed.
+        Tasks.executeOrDrop(disk, () -> {
+            if (!last.isEmpty() && attempt(last).failure() != null) {
+                log.atWarn()
+                        .log("The last changes to jobs, reminders and maps before the shutdown are not on disk; only"
+                                + " other running nodes have them");
+            }
+            store.close();
+        });
         ExecutorShutdown.close(disk, graceMillis);
     }
 }
