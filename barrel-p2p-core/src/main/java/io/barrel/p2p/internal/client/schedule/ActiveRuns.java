@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +67,6 @@ final class ActiveRuns {
     /**
      * Submits application code to the executor.
      *
-     * @param measured calls the run that it is given, and returns the result
      * @param ended receives the result, once
      */
     void begin(
@@ -77,7 +75,7 @@ final class ActiveRuns {
             TaskLeases.RunLease lease,
             Occurrence occurrence,
             Job job,
-            Function<Supplier<RunResult>, RunResult> measured,
+            RunMeters meters,
             Consumer<RunResult> ended) {
         Consumer<RunResult> finish = ended.andThen(result -> lease.release().run());
         Active previousRun = runs.get(key);
@@ -90,13 +88,10 @@ final class ActiveRuns {
         }
         Active run = new Active(occurrence, new InterruptibleRun(), lease);
         runs.put(key, run);
+        InterruptibleRun.Work work = () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted));
+        Supplier<RunResult> logged = () -> run.work().run(work, (end, cause) -> logEnd(key, occurrence, end, cause));
         Runnable task = () -> {
-            RunResult result = !lease.isHeld().getAsBoolean()
-                    ? RunResult.REQUEUED
-                    : measured.apply(() -> run.work()
-                            .run(
-                                    () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted)),
-                                    (end, failure) -> logEnd(key, occurrence, end, failure)));
+            RunResult result = lease.isHeld().getAsBoolean() ? meters.measure(occurrence, logged) : RunResult.REQUEUED;
             runs.remove(key, run);
             finish.accept(result);
         };

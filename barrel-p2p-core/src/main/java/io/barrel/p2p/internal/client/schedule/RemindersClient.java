@@ -48,11 +48,13 @@ import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersFullException;
 import io.barrel.p2p.schedule.TopicStatus;
 import io.barrel.p2p.wire.NodeId;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +92,7 @@ public final class RemindersClient implements Reminders, Capability {
     /** The running handlers, including those of topics whose subscription was closed. */
     private final ActiveRuns activeRuns = ActiveRuns.ofReminders();
 
-    private final ReminderMeters meters = new ReminderMeters(this::count, activeRuns);
+    private final RunMeters meters;
 
     private volatile boolean paused;
     private volatile boolean handles = true;
@@ -112,6 +114,7 @@ public final class RemindersClient implements Reminders, Capability {
         this.running = running;
         this.deferred = new DeferredReminderCalls(running);
         this.claims = claims;
+        this.meters = new RunMeters("barrel.p2p.reminder.", "Reminder runs on this node", running);
         this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(ReminderTopic.NAMES.name(group)));
         this.jobs = jobs;
         this.notRunning = notRunning;
@@ -387,7 +390,13 @@ public final class RemindersClient implements Reminders, Capability {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        meters.bindTo(registry);
+        meters.bindTo(registry, activeRuns);
+        for (ReminderCondition condition : ReminderCondition.values()) {
+            Gauge.builder("barrel.p2p.reminder.reminders", this, client -> client.count(condition))
+                    .description("Reminders in the cluster, by state")
+                    .tag("state", condition.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
     }
 
     private Stream<Problem> failedRecurrences() {
@@ -502,10 +511,7 @@ public final class RemindersClient implements Reminders, Capability {
                 leases.retain(ReminderTopic.NAMES.group(run.topic()), false),
                 run.definition().recurrence().isEmpty() ? due.asOneShot() : due,
                 topic.handler,
-                // Without a node, it has stopped in the meantime.
-                work -> running.get()
-                        .map(node -> meters.runs().measure(node, occurrence.scheduledFor(), occurrence.attempt(), work))
-                        .orElse(RunResult.REQUEUED),
+                meters,
                 result -> end(run, result));
     }
 

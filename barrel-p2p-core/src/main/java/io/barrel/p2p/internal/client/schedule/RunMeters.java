@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.schedule;
 
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.schedule.Occurrence;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -17,7 +20,7 @@ final class RunMeters {
 
     private final String prefix;
     private final String description;
-    private final ActiveRuns active;
+    private final Supplier<Optional<? extends ClaimPort>> running;
     private final List<Timers> registries = new CopyOnWriteArrayList<>();
 
     private record Timers(Timer late, Map<RunResult.Kind, Timer> runs) {}
@@ -28,13 +31,13 @@ final class RunMeters {
      * @param prefix begins their names
      * @param description of the runs
      */
-    RunMeters(String prefix, String description, ActiveRuns active) {
-        this.active = active;
+    RunMeters(String prefix, String description, Supplier<Optional<? extends ClaimPort>> running) {
+        this.running = running;
         this.prefix = prefix;
         this.description = description;
     }
 
-    void bindTo(MeterRegistry registry) {
+    void bindTo(MeterRegistry registry, ActiveRuns active) {
         Map<RunResult.Kind, Timer> runs = new EnumMap<>(RunResult.Kind.class);
         for (RunResult.Kind kind : RunResult.Kind.values()) {
             runs.put(
@@ -53,30 +56,23 @@ final class RunMeters {
         registries.add(new Timers(late, runs));
     }
 
-    /**
-     * Runs an occurrence on the calling thread, and measures that.
-     *
-     * @param node provides the clocks
-     * @param scheduledFor its time, in milliseconds since 1970
-     * @param attempt the number of the attempt, from 1
-     */
-    RunResult measure(ClaimPort node, long scheduledFor, int attempt, Supplier<RunResult> run) {
+    /** Runs an occurrence on the calling thread and measures that, or requeues it if the node has stopped meanwhile. */
+    RunResult measure(Occurrence occurrence, Supplier<RunResult> run) {
+        ClaimPort node = running.get().orElse(null);
+        if (node == null) {
+            return RunResult.REQUEUED;
+        }
         long begun = node.now();
-        if (attempt == 1) {
+        if (occurrence.attempt() == 1) {
+            long scheduledFor = occurrence.scheduledFor().toEpochMilli();
             Duration late = Duration.ofMillis(Math.max(0, node.wallMillis() - scheduledFor));
             registries.forEach(registry -> registry.late().record(late));
         }
         RunResult result = run.get();
-        ran(result, Duration.ofMillis(node.now() - begun));
+        Duration took = Duration.ofMillis(node.now() - begun);
+        for (Timers timers : registries) {
+            Objects.requireNonNull(timers.runs().get(result.kind())).record(took);
+        }
         return result;
-    }
-
-    private void ran(RunResult result, Duration took) {
-        registries.forEach(registry -> {
-            Timer timer = registry.runs().get(result.kind());
-            if (timer != null) {
-                timer.record(took);
-            }
-        });
     }
 }

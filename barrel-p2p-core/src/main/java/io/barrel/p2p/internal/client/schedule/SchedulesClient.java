@@ -31,6 +31,7 @@ import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.ScheduledJob;
 import io.barrel.p2p.schedule.Schedules;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
     private final Set<String> turnedOff = ConcurrentHashMap.newKeySet();
     private final ActiveRuns activeRuns = ActiveRuns.ofJobs();
-    private final JobMeters meters = new JobMeters(this::jobs, activeRuns);
+    private final RunMeters meters;
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
     private final Object limitLock = new Object();
     private RunLimit limit = RunLimit.NONE;
@@ -74,6 +75,7 @@ public final class SchedulesClient implements Schedules, Capability {
     public SchedulesClient(Supplier<Optional<? extends ClaimPort>> running, Claims claims, Leases leases) {
         this.running = running;
         this.claims = claims;
+        this.meters = new RunMeters("barrel.p2p.schedule.", "Job runs on this node", running);
         this.leaseConfig = leases.config();
         this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(JobScheduler.NAMES.name(group)));
     }
@@ -212,6 +214,10 @@ public final class SchedulesClient implements Schedules, Capability {
         return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes, overrunning));
     }
 
+    private long count(JobCondition condition) {
+        return jobs().stream().filter(job -> JobCondition.of(job) == condition).count();
+    }
+
     private static ActiveRuns.Key key(String job) {
         return new ActiveRuns.Key(job, "");
     }
@@ -228,7 +234,13 @@ public final class SchedulesClient implements Schedules, Capability {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        meters.bindTo(registry);
+        meters.bindTo(registry, activeRuns);
+        for (JobCondition condition : JobCondition.values()) {
+            Gauge.builder("barrel.p2p.schedule.jobs", this, client -> client.count(condition))
+                    .description("Jobs, by state")
+                    .tag("state", condition.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
     }
 
     /** Replaces the limit for jobs and reminders, also for later starts of the node. */
@@ -362,11 +374,7 @@ public final class SchedulesClient implements Schedules, Capability {
                         occurrenceState.attempt(),
                         occurrenceState.missed()),
                 job.job(),
-                // Without a node, it has stopped in the meantime.
-                work -> running.get()
-                        .map(node -> meters.runs()
-                                .measure(node, occurrenceState.scheduledFor(), occurrenceState.attempt(), work))
-                        .orElse(RunResult.REQUEUED),
+                meters,
                 result -> end(run, result));
     }
 
