@@ -18,7 +18,6 @@ import io.barrel.p2p.internal.client.PathsClient;
 import io.barrel.p2p.internal.client.RevocationsClient;
 import io.barrel.p2p.internal.client.RosterClient;
 import io.barrel.p2p.internal.client.SynchronizationClient;
-import io.barrel.p2p.internal.client.TrustStoreClient;
 import io.barrel.p2p.internal.client.backup.BackupsClient;
 import io.barrel.p2p.internal.client.cache.EvictionsClient;
 import io.barrel.p2p.internal.client.gossip.GossipClient;
@@ -149,7 +148,7 @@ public final class Capabilities implements Capability {
 
         Supplier<NodeEngine> required = () ->
                 running.get().orElseThrow(() -> new IllegalStateException(notRunning.message("use keys and pins")));
-        this.trustStore = new TrustStoreClient(() -> required.get().trustStore());
+        this.trustStore = new TrustStoreClient(required);
         this.keyRotation = new KeyRotationClient(() -> required.get().keyRotation());
         this.revocations = new RevocationsClient(
                 () -> running.get().map(NodeEngine::revocations),

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.io.keys;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
+import io.barrel.p2p.event.KeyRotated;
 import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ public final class NodeKeys implements KeyRotation {
     private final IdentityKeys identity;
     private final CertificateHolder certificate;
     private final NodeId node;
+    private volatile Consumer<KeyRotated> listener = rotated -> {};
 
     private NodeKeys(IdentityKeys identity, CertificateHolder certificate, NodeId node) {
         this.identity = identity;
@@ -117,6 +120,11 @@ public final class NodeKeys implements KeyRotation {
         }
     }
 
+    /** Sets what is called after each rotation or rollback, on its thread and without the lock of these keys. */
+    public void setListener(Consumer<KeyRotated> listener) {
+        this.listener = listener;
+    }
+
     /** The name that {@code naming} gave. */
     public NodeId node() {
         return node;
@@ -176,26 +184,33 @@ public final class NodeKeys implements KeyRotation {
     }
 
     @Override
-    public synchronized RotationResult rotateIdentity() {
-        return change("rotation of the identity", "Rotated the identity", () -> identity.rotate(node));
+    public RotationResult rotateIdentity() {
+        return change(KeyRotated.Kind.IDENTITY, "rotation", "Rotated", () -> identity.rotate(node));
     }
 
     @Override
-    public synchronized RotationResult rotateCertificate() {
-        return change("rotation of the certificate", "Rotated the certificate", certificate::rotate);
+    public RotationResult rotateCertificate() {
+        return change(KeyRotated.Kind.CERTIFICATE, "rotation", "Rotated", certificate::rotate);
     }
 
     @Override
-    public synchronized RotationResult rollbackIdentity() {
-        return change("rollback of the identity", "Rolled back the identity", () -> identity.rollback(node));
+    public RotationResult rollbackIdentity() {
+        return change(KeyRotated.Kind.IDENTITY, "rollback", "Rolled back", () -> identity.rollback(node));
     }
 
     @Override
-    public synchronized RotationResult rollbackCertificate() {
-        return change("rollback of the certificate", "Rolled back the certificate", certificate::rollback);
+    public RotationResult rollbackCertificate() {
+        return change(KeyRotated.Kind.CERTIFICATE, "rollback", "Rolled back", certificate::rollback);
     }
 
-    private RotationResult change(String what, String done, Change change) {
+    private RotationResult change(KeyRotated.Kind kind, String noun, String verb, Change change) {
+        String subject = kind == KeyRotated.Kind.IDENTITY ? "the identity" : "the certificate";
+        RotationResult result = apply(noun + " of " + subject, verb + " " + subject, change);
+        listener.accept(new KeyRotated(kind, result.fingerprint()));
+        return result;
+    }
+
+    private synchronized RotationResult apply(String what, String done, Change change) {
         RotationResult result;
         try {
             result = change.run();

@@ -22,7 +22,6 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -47,7 +46,6 @@ public final class RevocationManager implements Revocations {
     private final Clock clock;
     private final Executor disk;
     private final Consumer<NodeInput> machine;
-    private final TrustStore lifting = new LiftingTrustStore();
     private final LoopCallQueue requests;
     private final InFlightLimit limit = new InFlightLimit("revocations", MAX_PENDING);
 
@@ -170,9 +168,13 @@ public final class RevocationManager implements Revocations {
         problems.clear(ProblemCode.KEYS_NOT_STORED, "revocations");
     }
 
-    /** The pins. A pin that an operator adds through it lifts a revocation. */
-    public TrustStore trustStore() {
-        return lifting;
+    /** As {@link TrustStore#pin}. A pin by an operator lifts the revocation of that node. */
+    public Pin pin(NodeId node, PublicKey publicKey, Pin.Source source) {
+        Pin pin = trust.pin(node, publicKey, source);
+        if (source == Pin.Source.OPERATOR) {
+            lift(node, publicKey);
+        }
+        return pin;
     }
 
     /** Pins first: after a crash in between the node is still revoked, and the operator got no confirmation. */
@@ -193,38 +195,6 @@ public final class RevocationManager implements Revocations {
                             + " is pinned and its revocation lifted, but that could not be written: it will be revoked"
                             + " again after a restart (" + e.getMessage() + ")",
                     e);
-        }
-    }
-
-    private final class LiftingTrustStore implements TrustStore {
-
-        @Override
-        public Optional<Pin> find(NodeId node) {
-            return trust.find(node);
-        }
-
-        @Override
-        public List<Pin> pins() {
-            return trust.pins();
-        }
-
-        @Override
-        public Pin pin(NodeId node, PublicKey publicKey, Pin.Source source) {
-            Pin pin = trust.pin(node, publicKey, source);
-            if (source == Pin.Source.OPERATOR) {
-                lift(node, publicKey);
-            }
-            return pin;
-        }
-
-        @Override
-        public boolean remove(NodeId node) {
-            return trust.remove(node);
-        }
-
-        @Override
-        public void seen(NodeId node) {
-            trust.seen(node);
         }
     }
 }

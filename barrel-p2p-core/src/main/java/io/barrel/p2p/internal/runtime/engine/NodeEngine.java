@@ -46,7 +46,6 @@ import io.barrel.p2p.internal.runtime.storage.StoreProblems;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.path.PeerPath;
-import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.AuthStatus;
@@ -488,13 +487,8 @@ public final class NodeEngine
         return driver.roster();
     }
 
-    /** The pinned keys. */
-    public TrustStore trustStore() {
-        return revocationManager.trustStore();
-    }
-
     /** The revocations. */
-    public Revocations revocations() {
+    public RevocationManager revocations() {
         return revocationManager;
     }
 
@@ -503,9 +497,14 @@ public final class NodeEngine
         return context.revocations.inForce();
     }
 
+    /** The pins. An operator adds one through {@link RevocationManager#pin}. */
+    public TrustStore trustStore() {
+        return context.trust;
+    }
+
     /** Rotation of the keys. */
     public KeyRotation keyRotation() {
-        return maintenance.rotation();
+        return context.keys;
     }
 
     /** Joins through a contact. Fails at once while 64 joins and leaves are in flight. */

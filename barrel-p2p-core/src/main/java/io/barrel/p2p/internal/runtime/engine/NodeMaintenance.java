@@ -1,17 +1,16 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.event.KeyRotated;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.io.address.AddressMonitor;
 import io.barrel.p2p.internal.io.address.LocalAddresses;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.runtime.access.CertificateManager;
-import io.barrel.p2p.internal.runtime.access.NotifyingKeyRotation;
 import io.barrel.p2p.internal.runtime.join.DiscoveryAnnouncer;
 import io.barrel.p2p.internal.runtime.join.StaleEndpointCleaner;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.security.KeyRotation;
 
 /**
  * Maintains what other nodes need to reach a running node: its certificate, its advertised address and its discovery
@@ -24,7 +23,6 @@ final class NodeMaintenance {
     private final CertificateManager certificate;
     private final AddressMonitor address;
     private final DiscoveryAnnouncer announcement;
-    private final KeyRotation rotation;
 
     /** Does nothing yet. */
     NodeMaintenance(NodeContext context, NodeDriver driver) {
@@ -39,7 +37,8 @@ final class NodeMaintenance {
                 context.transport,
                 context.runtime.clock(),
                 context.threads.disk,
-                new CertificateManager.Ports(driver::renewLinks, this::rotateCertificate, context.events::publish));
+                new CertificateManager.Ports(
+                        driver::renewLinks, context.keys::rotateCertificate, context.events::publish));
         this.address = new AddressMonitor(
                 context.address,
                 LocalAddresses::ofThisHost,
@@ -48,7 +47,7 @@ final class NodeMaintenance {
                 loop,
                 context.threads.disk,
                 this::onAddressChanged);
-        this.rotation = new NotifyingKeyRotation(context.keys, certificate::onChanged, context.events::publish);
+        context.keys.setListener(this::onRotated);
     }
 
     private StaleEndpointCleaner staleEndpoints() {
@@ -87,13 +86,12 @@ final class NodeMaintenance {
         return announcement;
     }
 
-    /** Rotation of the keys. A changed certificate is in use at once. */
-    KeyRotation rotation() {
-        return rotation;
-    }
-
-    private void rotateCertificate() {
-        rotation.rotateCertificate();
+    /** A changed certificate is in use at once. */
+    private void onRotated(KeyRotated rotated) {
+        if (rotated.kind() == KeyRotated.Kind.CERTIFICATE) {
+            certificate.onChanged();
+        }
+        context.events.publish(rotated);
     }
 
     private void onAddressChanged() {

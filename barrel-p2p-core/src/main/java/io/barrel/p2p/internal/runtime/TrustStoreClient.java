@@ -1,5 +1,6 @@
-package io.barrel.p2p.internal.client;
+package io.barrel.p2p.internal.runtime;
 
+import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.TrustStore;
@@ -9,37 +10,37 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The pins of a node that may be started and stopped. Safe for use by any thread. */
-public final class TrustStoreClient implements TrustStore {
+final class TrustStoreClient implements TrustStore {
 
-    private final Supplier<TrustStore> running;
+    private final Supplier<NodeEngine> running;
 
     /** The pins of the running node. If none runs, the supplier throws, and so does each method. */
-    public TrustStoreClient(Supplier<TrustStore> running) {
+    TrustStoreClient(Supplier<NodeEngine> running) {
         this.running = running;
     }
 
     @Override
     public Optional<Pin> find(NodeId node) {
-        return running.get().find(node);
+        return running.get().trustStore().find(node);
     }
 
     @Override
     public List<Pin> pins() {
-        return running.get().pins();
+        return running.get().trustStore().pins();
     }
 
     @Override
     public Pin pin(NodeId node, PublicKey publicKey, Pin.Source source) {
-        return running.get().pin(node, publicKey, source);
+        return running.get().revocations().pin(node, publicKey, source);
     }
 
     @Override
     public boolean remove(NodeId node) {
-        return running.get().remove(node);
+        return running.get().trustStore().remove(node);
     }
 
     @Override
     public void seen(NodeId node) {
-        running.get().seen(node);
+        running.get().trustStore().seen(node);
     }
 }
