@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client;
 
+import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Membership;
@@ -8,35 +9,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * The overlay of a node, while it runs and while it is stopped. Any thread.
- *
- * @param <C> a contact
- */
-public final class MembershipClient<C> implements Membership {
+/** The overlay of a node, while it runs and while it is stopped. Any thread. */
+public final class MembershipClient implements Membership {
 
-    private final Supplier<Optional<? extends MembershipPort<C>>> running;
+    private final Supplier<Optional<? extends MembershipPort>> running;
     private final Views none;
-    private final Function<String, C> contacts;
+    private final int defaultPort;
     private final NotRunning notRunning;
 
     /**
      * The overlay of the node that currently runs.
      *
      * @param running the running node; empty while none runs
-     * @param contacts reads a contact, or throws what {@link #join} throws
+     * @param defaultPort as for {@link ContactSpec#parse}
      */
     public MembershipClient(
-            Supplier<Optional<? extends MembershipPort<C>>> running,
+            Supplier<Optional<? extends MembershipPort>> running,
             HyParViewConfig config,
-            Function<String, C> contacts,
+            int defaultPort,
             NotRunning notRunning) {
         this.running = running;
         this.none = new Views(List.of(), List.of(), config.activeSize(), config.passiveSize());
-        this.contacts = contacts;
+        this.defaultPort = defaultPort;
         this.notRunning = notRunning;
     }
 
@@ -47,7 +43,7 @@ public final class MembershipClient<C> implements Membership {
 
     @Override
     public CompletionStage<Views> join(String contact) {
-        C to = contacts.apply(contact);
+        ContactSpec to = ContactSpec.parse(contact, defaultPort);
         return running.get()
                 .map(node -> node.join(to))
                 .orElseGet(() -> CompletableFuture.failedFuture(

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.runtime;
 
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.backup.Backups;
-import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.internal.base.error.NotRunning;
@@ -32,6 +31,7 @@ import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.client.service.ServiceRegistryClient;
 import io.barrel.p2p.internal.client.shard.ShardingClient;
 import io.barrel.p2p.internal.client.stream.StreamAcceptor;
+import io.barrel.p2p.internal.client.stream.StreamPort;
 import io.barrel.p2p.internal.client.stream.StreamsClient;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
@@ -116,11 +116,7 @@ public final class Capabilities implements Capability {
         Clock clock = runtime.clock();
         Scope scope = shared.options(Scope.class).orElse(Scope.NONE);
 
-        this.membership = new MembershipClient<>(
-                running::get,
-                config.membership(),
-                contact -> ContactSpec.parse(contact, config.listenPort()),
-                notRunning);
+        this.membership = new MembershipClient(running::get, config.membership(), config.listenPort(), notRunning);
         this.gossip = new GossipClient(running::get, config.gossip(), shared.subscribers, notRunning, shared.failures);
         this.messaging = new MessagingClient(
                 () -> running.get().flatMap(NodeEngine::messaging),
@@ -141,10 +137,12 @@ public final class Capabilities implements Capability {
         this.neighbours = new NeighboursClient(membership, gossip, messaging);
         this.roster = new RosterClient(() -> running.get().map(NodeEngine::roster), notRunning);
         this.paths = new PathsClient(running::get);
-        this.acceptor = new StreamAcceptor(running::get);
+        Supplier<Optional<? extends StreamPort>> streamPort =
+                () -> running.get().map(NodeEngine::streams);
+        this.acceptor = new StreamAcceptor(streamPort);
         StreamConfig streamConfig = shared.options(StreamConfig.class).orElse(StreamConfig.DEFAULT);
         this.streams =
-                new StreamsClient(running::get, messaging, streamConfig, notRunning, acceptor, clock.millis() << 20);
+                new StreamsClient(streamPort, messaging, streamConfig, notRunning, acceptor, clock.millis() << 20);
 
         Supplier<NodeEngine> required = () ->
                 running.get().orElseThrow(() -> new IllegalStateException(notRunning.message("use keys and pins")));

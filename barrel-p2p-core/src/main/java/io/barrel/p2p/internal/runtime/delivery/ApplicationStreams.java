@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.client.stream.StreamPort;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.stream.BufferBudget;
-import io.barrel.p2p.internal.protocol.stream.StreamAbort;
 import io.barrel.p2p.internal.protocol.stream.StreamChannel;
 import io.barrel.p2p.internal.protocol.stream.StreamFrame;
 import io.barrel.p2p.internal.protocol.stream.StreamFrameCodec;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The streams of the application with other nodes. On the loop, except for the methods of {@link StreamPort}. */
@@ -63,7 +63,6 @@ public final class ApplicationStreams implements StreamPort {
     private final InFlightLimit statusCalls = new InFlightLimit("queries of streams", MAX_STATUS_CALLS);
     private final Map<NodeId, PeerStreams> byPeer = new HashMap<>();
     private final Set<NodeId> relinking = new HashSet<>();
-    private final PeerStreams.Owner owner = new PeerStreamsOwner();
     private boolean ticking;
     private boolean stopped;
 
@@ -192,9 +191,11 @@ public final class ApplicationStreams implements StreamPort {
     /** The streams with a peer. If there are none, a temporary instance that only answers with a reset. */
     private PeerStreams streamsOf(NodeId peer) {
         PeerStreams peerStreams = byPeer.get(peer);
-        return peerStreams == null
-                ? new PeerStreams(owner, peer, links.apply(peer).orElse(null))
-                : peerStreams;
+        if (peerStreams != null) {
+            return peerStreams;
+        }
+        Consumer<ByteBuffer> loopback = peer.equals(self) ? frame -> requests.post(() -> onFrame(self, frame)) : null;
+        return new PeerStreams(loop, statistics, peer, links.apply(peer).orElse(null), loopback);
     }
 
     /**
@@ -267,34 +268,5 @@ public final class ApplicationStreams implements StreamPort {
     public void stop() {
         stopped = true;
         List.copyOf(byPeer.values()).forEach(peerStreams -> peerStreams.fail(StreamFailure.STOPPED));
-    }
-
-    private final class PeerStreamsOwner implements PeerStreams.Owner {
-
-        @Override
-        public long now() {
-            return loop.nowMicros();
-        }
-
-        @Override
-        public boolean isSelf(NodeId node) {
-            return self.equals(node);
-        }
-
-        @Override
-        public void deliver(ByteBuffer payload) {
-            requests.post(() -> onFrame(self, payload));
-        }
-
-        @Override
-        public void sent(int bytes) {
-            statistics.sent(bytes);
-        }
-
-        @Override
-        public void ended(OpenStream stream) {
-            StreamAbort end = stream.state().end();
-            statistics.onClosed(end == null ? null : end.failure());
-        }
     }
 }

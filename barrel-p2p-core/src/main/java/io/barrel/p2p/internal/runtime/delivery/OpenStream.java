@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.protocol.stream.StreamAbort;
 import io.barrel.p2p.internal.protocol.stream.StreamChannel;
 import io.barrel.p2p.internal.protocol.stream.StreamChunk;
+import io.barrel.p2p.internal.protocol.stream.StreamKey;
 import io.barrel.p2p.internal.protocol.stream.StreamParameters;
 import io.barrel.p2p.internal.protocol.stream.StreamState;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
@@ -90,8 +91,10 @@ final class OpenStream implements StreamChannel {
         return terms;
     }
 
-    Instant since() {
-        return since;
+    /** What it has done so far. */
+    StreamSnapshot snapshot() {
+        StreamKey key = terms.key();
+        return new StreamSnapshot(key.peer(), terms.tag(), key.opener(), since, written(), confirmed(), arrived());
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.barrel.p2p.internal.runtime.delivery;
 import io.barrel.p2p.internal.base.framing.Frame;
 import io.barrel.p2p.internal.base.framing.Protocols;
 import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.stream.StreamAbort;
 import io.barrel.p2p.internal.protocol.stream.StreamFrame;
 import io.barrel.p2p.internal.protocol.stream.StreamFrameCodec;
 import io.barrel.p2p.internal.protocol.stream.StreamKey;
+import io.barrel.p2p.internal.runtime.metrics.StreamStatistics;
 import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -17,6 +19,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The streams with one peer. They send round-robin, each on its lane of the link. On the loop. */
@@ -28,39 +31,32 @@ final class PeerStreams {
     /** How many of them are kept. */
     private static final int MAX_LINGERING = 1_024;
 
-    private final Owner owner;
+    private final Loop loop;
+    private final StreamStatistics statistics;
     private final NodeId peer;
+
+    /** Delivers a frame to this node, later; null unless the peer is this node. */
+    private final @Nullable Consumer<ByteBuffer> loopback;
+
     private final Map<StreamKey, OpenStream> open = new LinkedHashMap<>();
     private final Map<StreamKey, OpenStream> complete = new LinkedHashMap<>();
     private final List<Deque<OpenStream>> lanes = new ArrayList<>();
     private @Nullable Link link;
-
-    /** What the streams with a node need. */
-    interface Owner {
-
-        /** Microseconds of the loop. */
-        long now();
-
-        /** Whether that is this node itself, to which there is no link. */
-        boolean isSelf(NodeId node);
-
-        /** Takes a frame for this node itself, later. */
-        void deliver(ByteBuffer payload);
-
-        /** Bytes are being sent. */
-        void sent(int bytes);
-
-        /** A stream is over, completely or early. */
-        void ended(OpenStream stream);
-    }
 
     /**
      * Creates an instance with no streams.
      *
      * @param link to the node; null if there is none, or for this node itself
      */
-    PeerStreams(Owner owner, NodeId peer, @Nullable Link link) {
-        this.owner = owner;
+    PeerStreams(
+            Loop loop,
+            StreamStatistics statistics,
+            NodeId peer,
+            @Nullable Link link,
+            @Nullable Consumer<ByteBuffer> loopback) {
+        this.loop = loop;
+        this.statistics = statistics;
+        this.loopback = loopback;
         this.peer = peer;
         this.link = link;
         for (int lane = 0; lane < Link.STREAM_LANES; lane++) {
@@ -69,7 +65,7 @@ final class PeerStreams {
     }
 
     long now() {
-        return owner.now();
+        return loop.nowMicros();
     }
 
     void add(StreamKey key, OpenStream stream) {
@@ -78,9 +74,7 @@ final class PeerStreams {
 
     /** The streams that have not ended. */
     List<StreamSnapshot> snapshots() {
-        return open.values().stream()
-                .map(stream -> StreamSnapshot.of(stream.terms(), stream.state(), stream.since()))
-                .toList();
+        return open.values().stream().map(OpenStream::snapshot).toList();
     }
 
     boolean contains(StreamKey key) {
@@ -148,7 +142,7 @@ final class PeerStreams {
         if (end != null || stream.state().isComplete()) {
             if (open.remove(key) != null) {
                 stream.state().release();
-                owner.ended(stream);
+                statistics.onClosed(end == null ? null : end.failure());
                 if (end == null) {
                     linger(key, stream);
                 }
@@ -187,21 +181,21 @@ final class PeerStreams {
                 next.queued = false;
             } else {
                 waiting.add(next);
-                owner.sent(frame.remaining());
+                statistics.sent(frame.remaining());
                 send(lane, frame);
             }
         }
     }
 
     private boolean isWritable(int lane) {
-        return link == null ? owner.isSelf(peer) : link.pendingBytes(Link.LANES + lane) < Link.LANE_HIGH_WATER;
+        return link == null ? loopback != null : link.pendingBytes(Link.LANES + lane) < Link.LANE_HIGH_WATER;
     }
 
     private void send(int lane, ByteBuffer payload) {
-        if (link == null) {
-            owner.deliver(copy(payload));
-        } else {
+        if (link != null) {
             link.send(Link.LANES + lane, new Frame(Protocols.STREAM, payload));
+        } else if (loopback != null) {
+            loopback.accept(copy(payload));
         }
     }
 
@@ -209,8 +203,8 @@ final class PeerStreams {
     private void sendControl(ByteBuffer control) {
         if (link != null) {
             link.send(new Frame(Protocols.STREAM, control));
-        } else if (owner.isSelf(peer)) {
-            owner.deliver(control);
+        } else if (loopback != null) {
+            loopback.accept(control);
         }
     }
 

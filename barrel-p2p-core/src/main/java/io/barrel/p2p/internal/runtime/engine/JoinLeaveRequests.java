@@ -37,7 +37,7 @@ final class JoinLeaveRequests {
 
     CompletableFuture<Views> join(ContactSpec contact) {
         StaticDiscovery source = new StaticDiscovery(List.of(contact));
-        if (hasLeft()) {
+        if (driver.publisher().state().node() == NodeState.LEFT) {
             announcement.resume();
         }
         ContactFinder.Source named = found -> {
@@ -55,10 +55,6 @@ final class JoinLeaveRequests {
     CompletableFuture<Views> leave(long timeoutMillis) {
         announcement.withdraw();
         return request("leave", leaving -> driver.leave(timeoutMillis, leaving));
-    }
-
-    boolean hasLeft() {
-        return driver.publisher().state().node() == NodeState.LEFT;
     }
 
     private CompletableFuture<Views> request(String what, Consumer<LoopCall<Views>> begin) {

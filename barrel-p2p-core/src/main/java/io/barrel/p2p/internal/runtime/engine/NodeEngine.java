@@ -27,8 +27,6 @@ import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
-import io.barrel.p2p.internal.protocol.stream.StreamChannel;
-import io.barrel.p2p.internal.protocol.stream.StreamParameters;
 import io.barrel.p2p.internal.runtime.access.AdmissionController;
 import io.barrel.p2p.internal.runtime.access.AuthenticationFailures;
 import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
@@ -51,7 +49,6 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
-import io.barrel.p2p.stream.StreamStatus;
 import io.barrel.p2p.transport.Connection;
 import io.barrel.p2p.transport.TransportStatistics;
 import io.barrel.p2p.wire.NodeId;
@@ -78,14 +75,7 @@ import org.slf4j.event.Level;
  * it cannot be started again.
  */
 public final class NodeEngine
-        implements BackupPort,
-                GossipPort,
-                MembershipPort<ContactSpec>,
-                ServicePort,
-                LeasePort,
-                LockPort,
-                PathPort,
-                StreamPort {
+        implements BackupPort, GossipPort, MembershipPort, ServicePort, LeasePort, LockPort, PathPort {
 
     /** The timeout of each stop step, in milliseconds. Leaving gets twice that, and is awaited for three times that. */
     static final long GRACE_MILLIS = 500;
@@ -299,14 +289,9 @@ public final class NodeEngine
         };
     }
 
-    @Override
-    public CompletableFuture<StreamChannel> begin(StreamParameters terms) {
-        return driver.streams().begin(terms);
-    }
-
-    @Override
-    public CompletableFuture<List<StreamStatus>> streams() {
-        return driver.streams().streams();
+    /** The streams with other nodes. */
+    public StreamPort streams() {
+        return driver.streams();
     }
 
     @Override
@@ -532,7 +517,7 @@ public final class NodeEngine
      */
     public void stop(Duration handOverTimeout) {
         shutdown.step(() -> {
-            if (!joinLeave.hasLeft()) {
+            if (!hasLeft()) {
                 awaitLeave();
             }
         });
