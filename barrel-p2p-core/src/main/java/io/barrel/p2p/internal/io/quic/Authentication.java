@@ -10,8 +10,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
+import io.netty.incubator.codec.quic.QuicChannel;
 import io.netty.incubator.codec.quic.QuicConnectionStats;
 import io.netty.incubator.codec.quic.QuicStreamChannel;
 import io.netty.incubator.codec.quic.QuicStreamType;
@@ -107,7 +109,8 @@ final class Authentication extends HandshakeDriver {
     protected void send(ByteBuffer bytes) {
         ByteBuf message = Unpooled.wrappedBuffer(bytes);
         if (localStream == null) {
-            localStream = connection.channel().createStream(QuicStreamType.UNIDIRECTIONAL, new OutboundHandler());
+            QuicChannel channel = connection.channel();
+            localStream = channel.createStream(QuicStreamType.UNIDIRECTIONAL, new ChannelInboundHandlerAdapter());
             localStream.addListener(LinkageGuard.listener((Future<QuicStreamChannel> opened) -> {
                 if (opened.isSuccess()) {
                     opened.getNow().writeAndFlush(StreamPreamble.of(opened.getNow(), QuicConnection.AUTH_TAG));
@@ -218,12 +221,5 @@ final class Authentication extends HandshakeDriver {
             LinkageGuard.check(cause);
             feed(new HandshakeInput.StreamEnded());
         }
-    }
-
-    /** Nothing is received on this node's own stream. */
-    private static final class OutboundHandler extends SimpleChannelInboundHandler<ByteBuf> {
-
-        @Override
-        protected void channelRead0(ChannelHandlerContext ctx, ByteBuf message) {}
     }
 }

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.io.link.TransportListener;
 import io.barrel.p2p.internal.protocol.handshake.Authenticator;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReporter;
+import io.barrel.p2p.transport.TransportStatistics;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -101,10 +102,6 @@ final class ConnectionRegistry {
 
     TransportListener listener() {
         return Objects.requireNonNull(listener, "not open");
-    }
-
-    EventLoop eventLoop() {
-        return eventLoop;
     }
 
     Loop loop() {
@@ -252,35 +249,20 @@ final class ConnectionRegistry {
         return pendingInbound;
     }
 
-    int pendingCount() {
-        return pending;
-    }
-
-    int linkCount() {
-        return links;
-    }
-
-    long framesIgnoredCount() {
-        return framesIgnored;
-    }
-
-    long framesMalformedCount() {
-        return framesMalformed;
-    }
-
-    long handshakesShedCount() {
-        return handshakesShed;
-    }
-
-    long preambleDroppedCount() {
-        return preambleDropped;
-    }
-
-    long packetsSentCount() {
-        return packetsSent;
-    }
-
-    long packetsLostCount() {
-        return packetsLost;
+    /** Its counters, together with those that other parts of the transport keep. */
+    TransportStatistics statistics(long bytesSent, long bytesReceived, int dials, long loopNanos) {
+        return new TransportStatistics(
+                bytesSent,
+                bytesReceived,
+                links,
+                pending,
+                dials,
+                framesIgnored,
+                framesMalformed,
+                handshakesShed,
+                preambleDropped,
+                packetsSent,
+                packetsLost,
+                loopNanos);
     }
 }

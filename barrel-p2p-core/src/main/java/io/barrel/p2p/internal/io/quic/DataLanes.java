@@ -19,22 +19,15 @@ final class DataLanes {
     private static final int MAX_LANES = Link.LANES + Link.STREAM_LANES;
 
     private final QuicConnection connection;
-    private final Owner owner;
+    private final QuicLink link;
     private final @Nullable FrameWriter[] writers = new FrameWriter[MAX_LANES];
     private final boolean[] full = new boolean[MAX_LANES];
     private int accepted;
     private boolean enabled;
 
-    /** The owner of the lanes. */
-    interface Owner extends FrameReader.Receiver {
-
-        /** A lane that was full is writable again. */
-        void drained(int lane);
-    }
-
-    DataLanes(QuicConnection connection, Owner owner) {
+    DataLanes(QuicConnection connection, QuicLink link) {
         this.connection = connection;
-        this.owner = owner;
+        this.link = link;
     }
 
     /** The peer is known to have the link: a stream that came earlier would break it. Lanes open from now on. */
@@ -58,7 +51,7 @@ final class DataLanes {
                     connection.channel().alloc(),
                     lane < Link.LANES ? 0 : Link.LANE_HIGH_WATER,
                     () -> onWritten(lane),
-                    () -> owner.broken("a data stream does not accept writes"));
+                    () -> link.broken("a data stream does not accept writes"));
             writers[lane] = writer;
             if (enabled) {
                 open(writer);
@@ -87,7 +80,7 @@ final class DataLanes {
     private void onWritten(int lane) {
         if (full[lane] && pendingBytes(lane) < Link.LANE_HIGH_WATER / 2) {
             full[lane] = false;
-            owner.drained(lane);
+            connection.connections().listener().drained(link, lane);
         }
     }
 
@@ -104,7 +97,7 @@ final class DataLanes {
                         writer.attach(stream);
                         connection.connections().afterRead().flush();
                     } else {
-                        owner.broken("a data stream could not be opened: " + opened.cause());
+                        link.broken("a data stream could not be opened: " + opened.cause());
                     }
                 }));
     }
@@ -112,7 +105,7 @@ final class DataLanes {
     /** The peer opened a data stream; null if it has too many already. */
     @Nullable
     ChannelHandler accept() {
-        return ++accepted > MAX_LANES ? null : new FrameReader(owner);
+        return ++accepted > MAX_LANES ? null : new FrameReader(link, link::receivedOnLane);
     }
 
     void close() {

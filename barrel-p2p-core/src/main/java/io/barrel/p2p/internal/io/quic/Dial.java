@@ -51,12 +51,12 @@ final class Dial implements HandshakeDriver.DialHandle {
     /** Why the first node that answered is not the wanted one: more useful than the silence of other addresses. */
     private @Nullable DialFailure refusal;
 
-    Dial(Dialler dialler, ConnectionRegistry connections, DialRequest request, Loop loop) {
+    Dial(Dialler dialler, ConnectionRegistry connections, DialRequest request) {
         this.dialler = dialler;
         this.connections = connections;
         this.request = request;
         this.target = request.address();
-        this.loop = loop;
+        this.loop = connections.loop();
         this.timeoutMillis = request.timeoutMillis();
         this.deadline = loop.now() + timeoutMillis;
     }

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.io.quic;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
-import io.barrel.p2p.internal.io.link.Loop;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -27,7 +26,6 @@ final class Dialler {
     private final ConnectionDemux demux;
     private final Function<Route, InetSocketAddress> relayed;
     private final HostResolver resolver;
-    private final Loop loop;
     private final AddressOrder order = new AddressOrder();
     private final Set<Dial> inFlight = new LinkedHashSet<>();
     private volatile int count;
@@ -42,7 +40,6 @@ final class Dialler {
         this.socket = socket;
         this.demux = connections.demux();
         this.resolver = resolver;
-        this.loop = new NettyLoop(connections.eventLoop(), connections.config().failed());
     }
 
     void dial(DialRequest request) {
@@ -51,7 +48,7 @@ final class Dialler {
         } else if (inFlight.size() >= MAX_DIALS) {
             reject(request, MAX_DIALS + " dials are in progress");
         } else {
-            Dial dial = new Dial(this, connections, request, loop);
+            Dial dial = new Dial(this, connections, request);
             inFlight.add(dial);
             count = inFlight.size();
             dial.start(resolver);

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
  * Splits a stream into length-prefixed frames ({@code length:4 protocol:1 payload}); payloads are passed on without a
@@ -23,6 +24,7 @@ final class FrameReader extends ByteToMessageDecoder {
     private static final int GROWTH_FACTOR = 3;
 
     private final Receiver receiver;
+    private final BiPredicate<Integer, ByteBuffer> frames;
 
     /** Whether all that still arrives is ignored: it may begin in the middle of a frame. */
     private boolean done;
@@ -44,7 +46,13 @@ final class FrameReader extends ByteToMessageDecoder {
     }
 
     FrameReader(Receiver receiver) {
+        this(receiver, receiver::received);
+    }
+
+    /** A reader that calls {@code frames} in place of {@link Receiver#received}. */
+    FrameReader(Receiver receiver, BiPredicate<Integer, ByteBuffer> frames) {
         this.receiver = receiver;
+        this.frames = frames;
     }
 
     @Override
@@ -72,7 +80,7 @@ final class FrameReader extends ByteToMessageDecoder {
             int protocol = in.getUnsignedByte(in.readerIndex() + Integer.BYTES);
             int start = in.readerIndex() + HEADER;
             in.skipBytes(Integer.BYTES + length);
-            done = !receiver.received(protocol, in.nioBuffer(start, length - 1).asReadOnlyBuffer());
+            done = !frames.test(protocol, in.nioBuffer(start, length - 1).asReadOnlyBuffer());
         }
         if (done) {
             in.skipBytes(in.readableBytes());

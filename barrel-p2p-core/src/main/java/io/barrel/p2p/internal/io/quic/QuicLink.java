@@ -80,10 +80,11 @@ final class QuicLink implements Link, FrameReader.Receiver {
                 0,
                 () -> {},
                 () -> broken("the control stream does not accept writes"));
-        this.lanes = new DataLanes(connection, new LaneOwner());
+        this.lanes = new DataLanes(connection, this);
         if (!connection.dialled()) {
             // The dialler opened the control stream: it has the link.
-            enableLanes();
+            lanesRequested = true;
+            lanes.enable();
         }
     }
 
@@ -111,11 +112,6 @@ final class QuicLink implements Link, FrameReader.Receiver {
     ChannelHandler onStreamOpened(QuicStreamChannel stream, String tag) {
         boolean data = tag.equals(QuicConnection.DATA_TAG) && stream.type() == QuicStreamType.BIDIRECTIONAL;
         return data ? lanes.accept() : null;
-    }
-
-    private void enableLanes() {
-        lanesRequested = true;
-        lanes.enable();
     }
 
     KeepAlive keepAlive() {
@@ -240,7 +236,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
         sendControl(new LinkMessage.Goodbye(reason));
         state = State.LEAVING;
         goodbyeReason = reason;
-        after(GOODBYE_MILLIS, () -> connection.close(reason, "the goodbye was not acknowledged"));
+        connections.schedule(() -> connection.close(reason, "the goodbye was not acknowledged"), GOODBYE_MILLIS);
     }
 
     @Override
@@ -355,7 +351,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
         state = State.LEFT;
         keepAlive.watch(false);
         connections.execute(() -> report(new LinkEnd(LinkEnd.By.PEER, reason)));
-        after(GOODBYE_MILLIS, () -> connection.close(reason, "the peer said goodbye and did not close"));
+        connections.schedule(() -> connection.close(reason, "the peer said goodbye and did not close"), GOODBYE_MILLIS);
     }
 
     private void onGoodbyeAck() {
@@ -406,40 +402,16 @@ final class QuicLink implements Link, FrameReader.Receiver {
         report(state == State.LEAVING ? new LinkEnd(LinkEnd.By.US, goodbyeReason) : end);
     }
 
-    /** Receives the frames of the data streams. */
-    private final class LaneOwner implements DataLanes.Owner {
-
-        @Override
-        public void arrived(int bytes) {
-            QuicLink.this.arrived(bytes);
+    /** As {@link #received}, for a data stream. */
+    boolean receivedOnLane(int protocol, ByteBuffer payload) {
+        if (connection.hasEnded() || state == State.LEFT) {
+            return false;
         }
-
-        @Override
-        public boolean received(int protocol, ByteBuffer payload) {
-            if (connection.hasEnded() || state == State.LEFT) {
-                return false;
-            }
-            if (protocol == Protocols.LINK) {
-                malformed("a message about the link came on a data stream");
-                return false;
-            }
-            return deliver(protocol, payload);
+        if (protocol == Protocols.LINK) {
+            malformed("a message about the link came on a data stream");
+            return false;
         }
-
-        @Override
-        public void malformed(String detail) {
-            QuicLink.this.malformed(detail);
-        }
-
-        @Override
-        public void broken(String detail) {
-            QuicLink.this.broken(detail);
-        }
-
-        @Override
-        public void drained(int lane) {
-            connections.listener().drained(QuicLink.this, lane);
-        }
+        return deliver(protocol, payload);
     }
 
     private void report(LinkEnd end) {
@@ -447,9 +419,5 @@ final class QuicLink implements Link, FrameReader.Receiver {
             reported = true;
             connections.listener().linkDown(this, end);
         }
-    }
-
-    private void after(long millis, Runnable task) {
-        connections.schedule(task, millis);
     }
 }

@@ -123,9 +123,7 @@ final class QuicTransport implements TransportProvider.Bound {
     private void register() {
         eventLoop.register(socket).syncUninterruptibly();
         eventLoop
-                .submit(() -> socket.pipeline()
-                        .get(ConnectionDemux.class)
-                        .serverCodec(socket.pipeline().context(SERVER_CODEC)))
+                .submit(() -> connections.demux().serverCodec(socket.pipeline().context(SERVER_CODEC)))
                 .syncUninterruptibly();
         sockets.scan().toCompletableFuture().join();
     }
@@ -188,19 +186,7 @@ final class QuicTransport implements TransportProvider.Bound {
 
     @Override
     public TransportStatistics statistics() {
-        return new TransportStatistics(
-                socket.bytesSent(),
-                socket.bytesReceived(),
-                connections.linkCount(),
-                connections.pendingCount(),
-                dialler.count(),
-                connections.framesIgnoredCount(),
-                connections.framesMalformedCount(),
-                connections.handshakesShedCount(),
-                connections.preambleDroppedCount(),
-                connections.packetsSentCount(),
-                connections.packetsLostCount(),
-                loop.cpuNanos());
+        return connections.statistics(socket.bytesSent(), socket.bytesReceived(), dialler.count(), loop.cpuNanos());
     }
 
     @Override
