@@ -2,6 +2,7 @@ package io.barrel.p2p.discovery;
 
 import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.discovery.BoundedFile;
 import io.barrel.p2p.internal.io.discovery.EndpointDirectory;
@@ -23,8 +24,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -64,7 +63,7 @@ public final class FileDiscovery extends GradualDiscovery {
     private final EndpointDirectory files;
     private @Nullable NodeId self;
     /** Files that were ignored with a warning, and when they were written. */
-    private final Map<Path, FileTime> warned = new LinkedHashMap<>();
+    private final Map<Path, FileTime> warned = new LruMap<>(MAX_WARNED);
 
     /**
      * A backend on that directory.
@@ -141,11 +140,6 @@ public final class FileDiscovery extends GradualDiscovery {
             LOG.atWarn()
                     .addKeyValue("directory", directory)
                     .log("{} more endpoint files in {} are ignored", bad - MAX_WARNINGS, directory);
-        }
-        Iterator<Path> eldest = warned.keySet().iterator();
-        while (warned.size() > MAX_WARNED) {
-            eldest.next();
-            eldest.remove();
         }
     }
 

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** Reads small text files without trusting their size. */
 public final class BoundedFile {
@@ -19,10 +18,7 @@ public final class BoundedFile {
      * @throws IOException if it cannot be read or has more than {@code maxBytes}
      */
     public static String read(Path file, int maxBytes, OpenOption... options) throws IOException {
-        OpenOption[] reading = new OpenOption[options.length + 1];
-        System.arraycopy(options, 0, reading, 0, options.length);
-        reading[options.length] = StandardOpenOption.READ;
-        try (InputStream in = Files.newInputStream(file, reading)) {
+        try (InputStream in = Files.newInputStream(file, options)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
                 throw new IOException(file + " has more than " + maxBytes + " bytes");

@@ -8,12 +8,10 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -25,10 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param forcesDirectories whether a directory can be flushed to the disk
  */
 public record FileSystemSupport(boolean keepsModes, boolean forcesDirectories) {
-
-    private static final Set<PosixFilePermission> OWNER_FILE = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> OWNER_ONLY = EnumSet.of(
-            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
     /** At most one for each file system that a node has directories on. */
     private static final Map<FileStore, FileSystemSupport> KNOWN = new ConcurrentHashMap<>();
@@ -50,15 +44,15 @@ public record FileSystemSupport(boolean keepsModes, boolean forcesDirectories) {
     }
 
     private static FileSystemSupport probe(Path directory) throws IOException {
-        Path probe = Files.createTempFile(
-                directory, "probe", SecureFiles.TEMPORARY, PosixFilePermissions.asFileAttribute(OWNER_FILE));
+        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(PlatformFileOperations.OWNER_FILE);
+        Path probe = Files.createTempFile(directory, "probe", SecureFiles.TEMPORARY, mode);
         try {
             Files.write(probe, new byte[1]);
             try (FileChannel channel = FileChannel.open(probe, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
             return new FileSystemSupport(
-                    OWNER_ONLY.containsAll(Files.getPosixFilePermissions(probe)), canForce(directory));
+                    SecureFiles.OWNER_ONLY.containsAll(Files.getPosixFilePermissions(probe)), canForce(directory));
         } finally {
             Files.delete(probe);
         }

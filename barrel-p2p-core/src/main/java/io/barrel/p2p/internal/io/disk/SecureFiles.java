@@ -31,7 +31,7 @@ public final class SecureFiles {
     public static final String TEMPORARY = ".tmp";
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.disk.SecureFiles");
-    private static final Set<PosixFilePermission> OWNER_ONLY = EnumSet.of(
+    static final Set<PosixFilePermission> OWNER_ONLY = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
     private static final int STICKY = 01000;
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -78,11 +79,7 @@ public final class AuthStatistics {
     }
 
     private LongAdder counter(AuthFailure failure) {
-        LongAdder counter = failures.get(failure);
-        if (counter == null) {
-            throw new IllegalStateException("every reason has a counter, " + failure + " has none");
-        }
-        return counter;
+        return Objects.requireNonNull(failures.get(failure));
     }
 
     private void recordDuration(long nanos) {

@@ -118,35 +118,22 @@ final class TrustIndex {
      * @throws MalformedInputException naming the line, for anything else
      */
     static List<Entry> parse(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        // The last element is empty, or an unterminated line.
+        String[] lines = new String(bytes, StandardCharsets.ISO_8859_1).split("\n", -1);
+        if (lines.length == 1) {
+            throw malformed(1, bytes.length == 0 ? "is missing" : "is cut off", null);
+        }
+        if (!lines[0].equals(HEADER)) {
+            throw malformed(1, "is not '" + HEADER + "'", null);
+        }
         List<Entry> entries = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>();
-        int number = 0;
-        for (int begin = 0; begin < text.length(); ) {
-            int end = text.indexOf('\n', begin);
-            number++;
-            if (end < 0 && number > 1) {
-                return entries;
+        for (int number = 2; number < lines.length; number++) {
+            Entry entry = entry(number, lines[number - 1]);
+            if (!seen.add(entry.node())) {
+                throw malformed(number, "names " + entry.node() + " a second time", null);
             }
-            if (end < 0) {
-                throw malformed(number, "is cut off", null);
-            }
-            String line = text.substring(begin, end);
-            if (number == 1) {
-                if (!line.equals(HEADER)) {
-                    throw malformed(number, "is not '" + HEADER + "'", null);
-                }
-            } else {
-                Entry entry = entry(number, line);
-                if (!seen.add(entry.node())) {
-                    throw malformed(number, "names " + entry.node() + " a second time", null);
-                }
-                entries.add(entry);
-            }
-            begin = end + 1;
-        }
-        if (number == 0) {
-            throw malformed(1, "is missing", null);
+            entries.add(entry);
         }
         return entries;
     }

@@ -1,10 +1,9 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.memory.LruMap;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +18,7 @@ final class AddressOrder {
 
     private static final int MAX_HOSTS = 1_024;
 
-    private final Map<String, InetAddress> preferred = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, InetAddress> preferred = new LruMap<>(MAX_HOSTS);
 
     /** The addresses to try, at most {@link #MAX_ADDRESSES}. */
     List<InetAddress> of(String host, List<InetAddress> found) {
@@ -38,11 +37,6 @@ final class AddressOrder {
     /** The next dial of that host begins with that address, if it still has it. */
     void prefer(String host, InetAddress address) {
         preferred.put(host, address);
-        if (preferred.size() > MAX_HOSTS) {
-            Iterator<String> leastUsed = preferred.keySet().iterator();
-            leastUsed.next();
-            leastUsed.remove();
-        }
     }
 
     private static List<InetAddress> interleave(List<InetAddress> found) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.memory.LruMap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,7 +63,7 @@ final class AddressSockets {
     private final boolean autoMigrate;
     private final Supplier<CompletionStage<Set<InetAddress>>> hostAddresses;
     private final Map<InetAddress, Channel> perAddress = new HashMap<>();
-    private final Map<InetSocketAddress, SocketBoundAddress> lastSockets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<InetSocketAddress, SocketBoundAddress> lastSockets = new LruMap<>(MAX_PEERS);
 
     /** The sockets of single connections. */
     private final Set<Channel> migrated = new HashSet<>();
@@ -191,11 +191,6 @@ final class AddressSockets {
         SocketBoundAddress known = lastSockets.get(peer);
         if (known != null && known.socket == socket) {
             return known;
-        }
-        if (lastSockets.size() >= MAX_PEERS) {
-            Iterator<InetSocketAddress> silent = lastSockets.keySet().iterator();
-            silent.next();
-            silent.remove();
         }
         SocketBoundAddress fresh = new SocketBoundAddress(peer, socket, false);
         lastSockets.put(peer, fresh);

@@ -40,17 +40,15 @@ final class HandshakeLog {
             AuthFailure.SELF, AuthFailure.NAME_MISMATCH, AuthFailure.STALE_INCARNATION, AuthFailure.DATABASE_MISMATCH);
 
     private final Loop loop;
-    private final Map<AuthFailure, Window> windows = new EnumMap<>(AuthFailure.class);
+
+    /** The failures in the current minute of each reason. */
+    private final Map<AuthFailure, Integer> windows = new EnumMap<>(AuthFailure.class);
+
     /** When each was last logged as a warning. */
     private final Map<WarningKey, Long> lastWarned = new LruMap<>(MAX_REMEMBERED);
 
     /** A peer's failure of one kind; the peer is its host as long as its name is not known. */
     private record WarningKey(String peer, AuthFailure reason, boolean byPeer) {}
-
-    /** What was seen of one reason since its window began. */
-    private static final class Window {
-        private int failures;
-    }
 
     HandshakeLog(Loop loop) {
         this.loop = loop;
@@ -98,18 +96,16 @@ final class HandshakeLog {
 
     /** Counts a failure and returns whether it is still logged as a warning. */
     private boolean isWithinWindow(AuthFailure failure) {
-        Window window = windows.get(failure);
-        if (window == null) {
-            window = new Window();
-            windows.put(failure, window);
+        int failures = windows.merge(failure, 1, Integer::sum);
+        if (failures == 1) {
             loop.schedule(() -> onWindowEnd(failure), WINDOW_MILLIS);
         }
-        return ++window.failures <= MAX_WARNINGS;
+        return failures <= MAX_WARNINGS;
     }
 
     private void onWindowEnd(AuthFailure failure) {
-        Window window = windows.remove(failure);
-        int suppressed = window == null ? 0 : window.failures - MAX_WARNINGS;
+        Integer failures = windows.remove(failure);
+        int suppressed = failures == null ? 0 : failures - MAX_WARNINGS;
         if (suppressed > 0) {
             log.atWarn()
                     .addKeyValue("reason", failure.word())

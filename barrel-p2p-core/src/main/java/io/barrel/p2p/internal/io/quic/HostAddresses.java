@@ -1,10 +1,10 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.netty.util.NetUtil;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,8 +17,9 @@ final class HostAddresses {
      * Every address of 127.0.0.0/8 reaches a Linux host, but its interface only names 127.0.0.1. Distributions give the
      * host's own name one of these: Debian and its derivatives the first, SUSE the second.
      */
-    private static final List<InetAddress> HOSTNAME_LOOPBACKS =
-            List.of(address(new byte[] {127, 0, 1, 1}), address(new byte[] {127, 0, 0, 2}));
+    private static final List<InetAddress> HOSTNAME_LOOPBACKS = List.of(
+            NetUtil.createInetAddressFromIpAddressString("127.0.1.1"),
+            NetUtil.createInetAddressFromIpAddressString("127.0.0.2"));
 
     private HostAddresses() {}
 
@@ -51,14 +52,6 @@ final class HostAddresses {
         } catch (SocketException e) {
             // The interface was removed after it was listed.
             return false;
-        }
-    }
-
-    private static InetAddress address(byte[] bytes) {
-        try {
-            return InetAddress.getByAddress(bytes);
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an address", e);
         }
     }
 }

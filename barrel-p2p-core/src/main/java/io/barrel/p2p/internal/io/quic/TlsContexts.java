@@ -34,17 +34,8 @@ final class TlsContexts {
 
     private volatile @Nullable Contexts contexts;
 
-    /** One certificate in both roles. Compared by identity. */
-    private static final class Contexts {
-
-        private final QuicSslContext server;
-        private final QuicSslContext client;
-
-        Contexts(QuicSslContext server, QuicSslContext client) {
-            this.server = server;
-            this.client = client;
-        }
-    }
+    /** One certificate in both roles. */
+    private record Contexts(QuicSslContext server, QuicSslContext client) {}
 
     TlsContexts(PrivateKey key, X509Certificate certificate) {
         contexts = contexts(key, certificate);
@@ -98,7 +89,7 @@ final class TlsContexts {
 
     /** Whether the certificate has been changed since that connection began. */
     boolean isOutdated(QuicChannel channel) {
-        return channel.attr(INITIAL_CONTEXTS).get() != contexts;
+        return !Objects.equals(channel.attr(INITIAL_CONTEXTS).get(), contexts);
     }
 
     /** DER of the certificate this end presented; null if there is none. */

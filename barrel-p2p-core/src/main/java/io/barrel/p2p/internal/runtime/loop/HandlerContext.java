@@ -27,7 +27,11 @@ public final class HandlerContext {
 
     /** Wraps a task so that it runs in the context of the calling thread. */
     public static Runnable propagate(Runnable task) {
-        Delivery handled = current();
+        return within(current(), task);
+    }
+
+    /** A task that runs in the context of this message, or in none. */
+    static Runnable within(@Nullable Delivery handled, Runnable task) {
         return () -> {
             Delivery before = current();
             set(handled);

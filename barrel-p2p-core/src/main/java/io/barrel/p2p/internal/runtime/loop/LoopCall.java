@@ -198,16 +198,6 @@ public final class LoopCall<T> extends LoopTask {
     private Runnable completion(Runnable complete) {
         Delivery sender = handlerContext;
         handlerContext = null;
-        return sender == null
-                ? complete
-                : () -> {
-                    Delivery previous = HandlerContext.current();
-                    HandlerContext.set(sender);
-                    try {
-                        complete.run();
-                    } finally {
-                        HandlerContext.set(previous);
-                    }
-                };
+        return sender == null ? complete : HandlerContext.within(sender, complete);
     }
 }
