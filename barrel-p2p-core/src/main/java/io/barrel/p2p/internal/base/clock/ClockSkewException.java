@@ -5,9 +5,6 @@ public final class ClockSkewException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final long timestamp;
-    private final long aheadMillis;
-
     ClockSkewException(long timestamp, long aheadMillis, long maxSkewMillis) {
         super(
                 timestamp < 0
@@ -15,17 +12,5 @@ public final class ClockSkewException extends RuntimeException {
                         : "timestamp " + timestamp + " is " + aheadMillis
                                 + " ms ahead of this node's clock, more than the " + maxSkewMillis
                                 + " ms of max-clock-skew: check both clocks");
-        this.timestamp = timestamp;
-        this.aheadMillis = aheadMillis;
-    }
-
-    /** The refused timestamp. */
-    public long timestamp() {
-        return timestamp;
-    }
-
-    /** How far it is ahead of the wall clock; meaningless for a negative timestamp. */
-    public long aheadMillis() {
-        return aheadMillis;
     }
 }

@@ -236,11 +236,6 @@ public final class DiscoveryChain {
                         "Repair that source, or correct barrel.p2p.contact-nodes and barrel.p2p.discovery.*."));
     }
 
-    /** The backends' names, in order. */
-    public List<String> backends() {
-        return backends.stream().map(backend -> backend.backend().name()).toList();
-    }
-
     /** A class that one of these lacks is missing from the node; what another backend throws concerns only it. */
     private static boolean isBuiltIn(DiscoveryBackend backend) {
         return backend instanceof StaticDiscovery

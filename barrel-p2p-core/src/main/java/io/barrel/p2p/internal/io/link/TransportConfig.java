@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.io.link;
 
-import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.transport.LinkConfig;
 import io.barrel.p2p.transport.PathConfig;
@@ -37,27 +36,6 @@ public record TransportConfig(
         PathConfig path,
         @Nullable DatagramRelay relay,
         Consumer<Throwable> failed) {
-
-    /**
-     * Checks the bounds.
-     *
-     * @throws InvalidConfigurationException if a number is out of range
-     */
-    public TransportConfig {
-        if (port < 0 || port > 65_535) {
-            throw new InvalidConfigurationException("listen-port", port, "must be a UDP port, or 0 for any free one");
-        }
-        if (maxPendingHandshakes < 1) {
-            throw new InvalidConfigurationException(
-                    "transport.max-pending-handshakes", maxPendingHandshakes, "must be at least 1");
-        }
-        if (retryAbove < 0) {
-            throw new InvalidConfigurationException("transport.retry-above", retryAbove, "must not be negative");
-        }
-        if (handshakeTimeout.toMillis() < 1) {
-            throw new InvalidConfigurationException("auth.handshake-timeout", handshakeTimeout, "must be at least 1ms");
-        }
-    }
 
     /** The text of the record, without the key. */
     @Override

@@ -89,7 +89,7 @@ final class Dialler {
 
     /** Opens a QUIC connection, and reports the result to the dial. */
     void connect(Dial dial, InetSocketAddress address) {
-        InetSocketAddress remote = socket.dialled(address);
+        InetSocketAddress remote = connections.sockets().dialled(address);
         byte[] id = demux.newConnectionId(remote);
         Attempt attempt = new Attempt(dial, remote, id);
         QuicChannel.newBootstrap(socket)

@@ -272,17 +272,13 @@ final class KeepAlive {
                 sampleIfOpen();
             });
         }
-        return snapshot();
+        return new LinkStatistics(since, rttNanos, bytesSent, bytesReceived, framesSent, framesReceived);
     }
 
     void sampleIfOpen() {
         if (!connection.hasEnded()) {
             sample();
         }
-    }
-
-    private LinkStatistics snapshot() {
-        return new LinkStatistics(since, rttNanos, bytesSent, bytesReceived, framesSent, framesReceived);
     }
 
     /** Connects the detector of a closed port with this link. */

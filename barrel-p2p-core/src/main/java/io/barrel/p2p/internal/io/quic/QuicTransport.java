@@ -77,9 +77,7 @@ final class QuicTransport implements TransportProvider.Bound {
         // Outbound events travel from the tail: a connect reaches the client codec first.
         socket.pipeline()
                 .addLast(demux)
-                .addLast(
-                        SERVER_CODEC,
-                        QuicCodecFactory.server(tls, udp.size(), idle, tokens, new InboundInitializer(connections)))
+                .addLast(SERVER_CODEC, QuicCodecFactory.server(tls, udp.size(), idle, tokens, new InboundInitializer()))
                 .addLast(QuicCodecFactory.client(tls, udp.size(), idle))
                 .addLast(new LinkageGuard.Tail());
     }
@@ -232,13 +230,7 @@ final class QuicTransport implements TransportProvider.Bound {
 
     /** Sets up the channels of peers that dialled. */
     @ChannelHandler.Sharable
-    private static final class InboundInitializer extends ChannelInitializer<QuicChannel> {
-
-        private final ConnectionRegistry connections;
-
-        InboundInitializer(ConnectionRegistry connections) {
-            this.connections = connections;
-        }
+    private final class InboundInitializer extends ChannelInitializer<QuicChannel> {
 
         @Override
         protected void initChannel(QuicChannel channel) {

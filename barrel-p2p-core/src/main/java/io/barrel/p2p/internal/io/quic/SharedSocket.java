@@ -88,11 +88,6 @@ final class SharedSocket extends AbstractChannel {
         return (InetSocketAddress) sockets.primary().localAddress();
     }
 
-    /** The address of a peer to dial, in the form that the codec needs. */
-    InetSocketAddress dialled(InetSocketAddress peer) {
-        return sockets.dialled(peer);
-    }
-
     /** UDP payload bytes sent since start. Any thread. */
     long bytesSent() {
         return bytesSent;

@@ -109,7 +109,7 @@ public final class NodeContext {
             data.keepOutOfGit(List.of(keyDir(), certDir()));
             NodeId node = keys.node();
             problems.setNode(node.value());
-            this.store = OpenedStore.open(entries, shared.storeStatus);
+            this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
             checkAgainstDatabase(random);
             this.incarnation = new AtomicLong(data.nextIncarnation(

@@ -6,7 +6,6 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.base.framing.Route;
-import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.client.HandlerRegistry;
@@ -300,10 +299,6 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     /** The members. Any thread. */
     Roster roster() {
         return machine.roster().view();
-    }
-
-    boolean isStale(NodeId node, Session session) {
-        return links.isStale(node, session);
     }
 
     /** The clocks of other nodes, as reported in handshakes. */

@@ -170,7 +170,7 @@ public final class NodeEngine
                 context.trust,
                 driver.roster(),
                 context.shared.authStatistics,
-                driver::isStale,
+                driver.links()::isStale,
                 new AdmissionController(
                         context.config.admission(),
                         context.config.auth().handshakeTimeout().toMillis() / 2,

@@ -193,7 +193,8 @@ public final class NodeExecutors {
         steps.step(() -> ExecutorShutdown.close(gossip, graceMillis));
         steps.step(() -> ExecutorShutdown.close(nestedHandlers, graceMillis));
         steps.step(() -> ExecutorShutdown.close(handlers, graceMillis));
-        steps.step(() -> ExecutorShutdown.closeAndRunPending(replies, graceMillis));
+        // A caller waits for each reply.
+        steps.step(() -> ExecutorShutdown.close(replies, graceMillis).forEach(Runnable::run));
         steps.step(() -> ExecutorShutdown.close(announcement, graceMillis));
         steps.step(() -> ExecutorShutdown.close(discovery, graceMillis));
         // No peer waits for a policy any more.

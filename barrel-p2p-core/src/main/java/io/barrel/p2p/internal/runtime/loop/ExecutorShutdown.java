@@ -23,18 +23,8 @@ public final class ExecutorShutdown {
         return notStarted;
     }
 
-    /** Waits for tasks to end for the given time, and interrupts those that take longer. */
-    public static void close(ExecutorService executor, long graceMillis) {
-        shutdownAndAwait(executor, graceMillis);
-    }
-
-    /** As {@link #close}, and then runs the unstarted tasks on this thread, because a caller waits for each. */
-    public static void closeAndRunPending(ExecutorService executor, long graceMillis) {
-        shutdownAndAwait(executor, graceMillis).forEach(Runnable::run);
-    }
-
-    /** Returns the tasks that have not begun. */
-    private static List<Runnable> shutdownAndAwait(ExecutorService executor, long graceMillis) {
+    /** Waits for tasks to end for the given time, and interrupts those that take longer. Returns unstarted ones. */
+    public static List<Runnable> close(ExecutorService executor, long graceMillis) {
         executor.shutdown();
         try {
             return executor.awaitTermination(graceMillis, TimeUnit.MILLISECONDS) ? List.of() : interrupt(executor);

@@ -208,9 +208,6 @@ public final class P2pMetrics implements MeterBinder {
     }
 
     private static void record(MeterRegistry registry, HandshakeReport report) {
-        if (report.isMisdirected()) {
-            return;
-        }
         Timer.builder(PREFIX + "dist.auth.duration")
                 .description("Duration of authentication handshakes")
                 .publishPercentileHistogram()

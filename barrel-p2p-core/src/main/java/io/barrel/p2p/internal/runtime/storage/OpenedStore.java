@@ -24,17 +24,13 @@ public final class OpenedStore {
     private final StoreStatus status;
     private final AtomicReference<@Nullable StoredEntries> content;
 
-    private OpenedStore(EntryStore store, StoredEntries content, StoreStatus status) {
+    /** Reads all entries of a store. */
+    public OpenedStore(EntryStore store, StoreStatus status) {
+        StoredEntries loaded = store.load();
+        status.loaded(loaded.damaged(), store.entries(), store.bytes());
         this.store = store;
         this.status = status;
-        this.content = new AtomicReference<>(content);
-    }
-
-    /** Reads all entries of a store. */
-    public static OpenedStore open(EntryStore store, StoreStatus status) {
-        StoredEntries content = store.load();
-        status.loaded(content.damaged(), store.entries(), store.bytes());
-        return new OpenedStore(store, content, status);
+        this.content = new AtomicReference<>(loaded);
     }
 
     /** Reports it if the store was incomplete. Called before its entries are cleared or handed out. */

@@ -93,11 +93,7 @@ class HybridClockTests {
         assertThatExceptionOfType(ClockSkewException.class)
                 .isThrownBy(() -> clock.observe(beyond))
                 .withMessageContaining("60001 ms ahead")
-                .withMessageContaining("max-clock-skew")
-                .satisfies(refused -> {
-                    assertThat(refused.timestamp()).isEqualTo(beyond);
-                    assertThat(refused.aheadMillis()).isEqualTo(60_001);
-                });
+                .withMessageContaining("max-clock-skew");
         assertThat(clock.now()).isEqualTo(before + 1);
     }
 

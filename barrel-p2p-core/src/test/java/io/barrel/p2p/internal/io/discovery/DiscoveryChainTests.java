@@ -46,7 +46,6 @@ class DiscoveryChainTests {
         second.contacts = List.of(contact(1), contact(2), contact(3));
 
         assertThat(contacts(chain)).containsExactly(contact(3), contact(1), contact(2));
-        assertThat(chain.backends()).containsExactly("first", "second");
     }
 
     @Test

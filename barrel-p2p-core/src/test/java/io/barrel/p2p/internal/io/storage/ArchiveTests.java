@@ -119,7 +119,7 @@ class ArchiveTests {
     @Test
     void entriesOfTheStartAreHandedOutOnce() {
         write(keep("a", 1, "one"));
-        OpenedStore parts = OpenedStore.open(store(), new StoreStatus());
+        OpenedStore parts = new OpenedStore(store(), new StoreStatus());
         parts.store().close();
         assertThat(parts.takeContent().entries().get(STATE_NAME)).hasSize(1);
         assertThatIllegalStateException().isThrownBy(parts::takeContent);

@@ -25,7 +25,7 @@ class ExecutorShutdownTests {
     void mandatoryTaskRunsHereIfItDidNotBeginInTime() {
         executor.execute(() -> ran.add("one"));
         executor.execute(() -> ran.add("two"));
-        ExecutorShutdown.closeAndRunPending(executor, 1);
+        ExecutorShutdown.close(executor, 1).forEach(Runnable::run);
 
         assertThat(executor.isTerminated()).isTrue();
         assertThat(ran).containsExactly("one", "two");
