@@ -7,31 +7,22 @@ import java.util.concurrent.RejectedExecutionException;
 /** Schedules subscribers on an executor, round-robin by topic, however many subscribers each has. Any thread. */
 final class ListenerScheduler {
 
-    /** One time slice of a subscriber. */
-    interface ListenerTask extends Runnable {
-
-        String topic();
-
-        /** It gets no thread: the node stops, or too many subscribers wait for one. */
-        void onRejected();
-    }
-
     private final Executor executor;
 
     /** At least as many as the executor has tasks that have not taken one. */
-    private final FairQueue<ListenerTask> ready = new FairQueue<>(ListenerTask::topic);
+    private final FairQueue<Subscriber.Task> ready = new FairQueue<>(Subscriber.Task::topic);
 
     ListenerScheduler(Executor executor) {
         this.executor = executor;
     }
 
-    void add(ListenerTask task) {
+    void add(Subscriber.Task task) {
         ready.add(task);
         try {
             executor.execute(this::runNext);
         } catch (RejectedExecutionException e) {
             // If the task of another has taken it meanwhile, that other one has no task now.
-            ListenerTask rejected = ready.remove(task) ? task : ready.poll();
+            Subscriber.Task rejected = ready.remove(task) ? task : ready.poll();
             if (rejected != null) {
                 rejected.onRejected();
             }
@@ -39,7 +30,7 @@ final class ListenerScheduler {
     }
 
     private void runNext() {
-        ListenerTask next = ready.poll();
+        Subscriber.Task next = ready.poll();
         if (next != null) {
             next.run();
         }

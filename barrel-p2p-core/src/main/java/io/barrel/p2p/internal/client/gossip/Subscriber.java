@@ -53,23 +53,21 @@ final class Subscriber {
     private long quietUntil = Long.MIN_VALUE;
 
     /** Calls the listener for what is queued. A task that has not begun may be replaced by one on another executor. */
-    private final class Task implements ListenerScheduler.ListenerTask {
+    final class Task {
 
         private final long since = clock.getAsLong();
         private boolean begun;
 
-        @Override
-        public String topic() {
+        String topic() {
             return topic;
         }
 
-        @Override
-        public void onRejected() {
+        /** It gets no thread: the node stops, or too many subscribers wait for one. */
+        void onRejected() {
             abandon(this);
         }
 
-        @Override
-        public void run() {
+        void run() {
             if (!begin(this)) {
                 return;
             }

@@ -87,16 +87,6 @@ public final class ContactFinder {
         Map<String, String> contacts(Consumer<Contact> found) throws IOException;
     }
 
-    /** How a search ended. */
-    interface Outcome {
-
-        /** A contact answered and is linked. */
-        void onReached(Peer contact);
-
-        /** None answered, or there was none. */
-        void onExhausted(ContactAttempts attempts);
-    }
-
     /**
      * A finder.
      *
@@ -120,10 +110,13 @@ public final class ContactFinder {
     /**
      * Looks for a contact that is not to be skipped; the outcome is reported once, on the loop, never within this call.
      *
+     * @param onReached gets the contact that answered and is linked
+     * @param onExhausted called if none answered, or there was none
      * @return the results of the contacts so far
      */
-    ContactAttempts find(Source source, Predicate<Contact> skip, Outcome outcome) {
-        Search search = new Search(skip, outcome);
+    ContactAttempts find(
+            Source source, Predicate<Contact> skip, Consumer<Peer> onReached, Consumer<ContactAttempts> onExhausted) {
+        Search search = new Search(skip, onReached, onExhausted);
         try {
             Future<?> task = worker.submit(() -> lookUp(source, search));
             loop.schedule(() -> task.cancel(true), LOOKUP_INTERRUPT_AFTER);
@@ -205,7 +198,8 @@ public final class ContactFinder {
 
         private final ContactAttempts attempts = new ContactAttempts();
         private final Predicate<Contact> skip;
-        private final Outcome outcome;
+        private final Consumer<Peer> onReached;
+        private final Consumer<ContactAttempts> onExhausted;
         private final Deque<Contact> remaining = new ArrayDeque<>();
         private final Map<DialRequest, Contact> inFlight = new HashMap<>();
         private boolean lookupDone;
@@ -214,9 +208,10 @@ public final class ContactFinder {
         /** Whether the next contact must wait for the stagger delay. */
         private boolean staggering;
 
-        Search(Predicate<Contact> skip, Outcome outcome) {
+        Search(Predicate<Contact> skip, Consumer<Peer> onReached, Consumer<ContactAttempts> onExhausted) {
             this.skip = skip;
-            this.outcome = outcome;
+            this.onReached = onReached;
+            this.onExhausted = onExhausted;
         }
 
         void add(Contact contact) {
@@ -291,7 +286,7 @@ public final class ContactFinder {
                 done = true;
                 reachedAddresses.add(at);
                 attempts.reached(contact);
-                outcome.onReached(contact);
+                onReached.accept(contact);
             }
         }
 
@@ -310,7 +305,7 @@ public final class ContactFinder {
         private void endIfExhausted() {
             if (!done && lookupDone && remaining.isEmpty() && inFlight.isEmpty()) {
                 done = true;
-                outcome.onExhausted(attempts);
+                onExhausted.accept(attempts);
             }
         }
     }

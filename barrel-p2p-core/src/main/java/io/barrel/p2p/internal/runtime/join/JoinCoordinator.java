@@ -166,37 +166,26 @@ public final class JoinCoordinator {
 
     /** Joins through the first contact of a source that answers. */
     public void join(ContactFinder.Source source, String described, LoopCall<Views> join) {
-        finder.find(source, contact -> false, new ContactFinder.Outcome() {
-            @Override
-            public void onReached(Peer contact) {
-                joins.add(contact.node(), join);
-                feed.accept(new MembershipInput.ContactReached(contact, true));
-            }
-
-            @Override
-            public void onExhausted(ContactAttempts attempts) {
-                join.fail(PendingJoins.notReached(described, attempts.summary()));
-            }
-        });
+        Consumer<Peer> onReached = contact -> {
+            joins.add(contact.node(), join);
+            feed.accept(new MembershipInput.ContactReached(contact, true));
+        };
+        Consumer<ContactAttempts> onExhausted = tried -> join.fail(PendingJoins.notReached(described, tried.summary()));
+        finder.find(source, contact -> false, onReached, onExhausted);
     }
 
     /** Looks for a contact that is not an active peer, and joins through it. */
     public void seek() {
-        current = finder.find(source, contact -> matches(contact, membership::isActive), new ContactFinder.Outcome() {
-            @Override
-            public void onReached(Peer contact) {
-                recordAttempts(current);
-                feed.accept(new MembershipInput.ContactReached(contact));
-            }
-
-            @Override
-            public void onExhausted(ContactAttempts tried) {
-                known = tried.known();
-                recordAttempts(tried);
-                adviseOnce(tried);
-                feed.accept(new MembershipInput.NoContact());
-                exhausted.onExhausted(tried.isEmpty(), tried.refused() > 0, isOutnumbered(tried));
-            }
+        Consumer<Peer> onReached = contact -> {
+            recordAttempts(current);
+            feed.accept(new MembershipInput.ContactReached(contact));
+        };
+        current = finder.find(source, contact -> matches(contact, membership::isActive), onReached, tried -> {
+            known = tried.known();
+            recordAttempts(tried);
+            adviseOnce(tried);
+            feed.accept(new MembershipInput.NoContact());
+            exhausted.onExhausted(tried.isEmpty(), tried.refused() > 0, isOutnumbered(tried));
         });
     }
 
@@ -238,21 +227,14 @@ public final class JoinCoordinator {
         Predicate<Contact> alreadyReached = contact -> finder.hasReached(contact.address())
                 || addresses.contains(contact.address())
                 || matches(contact, node -> names.contains(node) || membership.knows(node));
-        finder.find(source, alreadyReached, new ContactFinder.Outcome() {
-            @Override
-            public void onReached(Peer contact) {
-                feed.accept(new MembershipInput.ContactReached(contact));
+        Consumer<Peer> onReached = contact -> feed.accept(new MembershipInput.ContactReached(contact));
+        finder.find(source, alreadyReached, onReached, tried -> {
+            log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
+            boolean outnumbered = isOutnumbered(tried);
+            if (beforeSync) {
+                outnumbering = outnumbered ? tried.snapshot() : ContactResults.NONE;
             }
-
-            @Override
-            public void onExhausted(ContactAttempts attempts) {
-                log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", attempts.known());
-                boolean outnumbered = isOutnumbered(attempts);
-                if (beforeSync) {
-                    outnumbering = outnumbered ? attempts.snapshot() : ContactResults.NONE;
-                }
-                exhausted.onExhausted(false, attempts.refused() > 0, outnumbered);
-            }
+            exhausted.onExhausted(false, tried.refused() > 0, outnumbered);
         });
     }
 
@@ -261,17 +243,7 @@ public final class JoinCoordinator {
         Predicate<Contact> skipped = contact -> except.stream()
                 .anyMatch(peer ->
                         peer.address().equals(contact.address()) || peer.node().equals(contact.node()));
-        finder.find(source, skipped, new ContactFinder.Outcome() {
-            @Override
-            public void onReached(Peer contact) {
-                reached.accept(contact);
-            }
-
-            @Override
-            public void onExhausted(ContactAttempts attempts) {
-                reached.accept(null);
-            }
-        });
+        finder.find(source, skipped, reached::accept, tried -> reached.accept(null));
     }
 
     /** Dials a contact that may be gone and reports whether it answered; joins through it if it did. */
@@ -280,18 +252,11 @@ public final class JoinCoordinator {
             found.accept(contact);
             return Map.of();
         };
-        finder.find(source, any -> false, new ContactFinder.Outcome() {
-            @Override
-            public void onReached(Peer peer) {
-                feed.accept(new MembershipInput.ContactReached(peer));
-                responded.accept(true);
-            }
-
-            @Override
-            public void onExhausted(ContactAttempts attempts) {
-                responded.accept(attempts.refused() > 0);
-            }
-        });
+        Consumer<Peer> onReached = peer -> {
+            feed.accept(new MembershipInput.ContactReached(peer));
+            responded.accept(true);
+        };
+        finder.find(source, any -> false, onReached, tried -> responded.accept(tried.refused() > 0));
     }
 
     private static boolean matches(Contact contact, Predicate<NodeId> known) {

@@ -34,61 +34,44 @@ public final class LinkMigrations {
 
     /** See {@link io.barrel.p2p.path.Paths#migrate}. Any thread; the future always completes. */
     public CompletableFuture<PeerPath> migrate(NodeId peer, Duration timeout) {
-        return requests.submit(limit, 0, new MigrationTask(peer, timeout.toMillis()));
+        return requests.submit(
+                limit,
+                0,
+                LoopCall.Task.of(
+                        request -> begin(peer, timeout, request),
+                        full -> failure(peer, Reason.REFUSED, full + ", try again later"),
+                        () -> failure(peer, Reason.NOT_LINKED, "this node has stopped")));
     }
 
-    /** One attempt to move a link. */
-    private final class MigrationTask implements LoopCall.Task<PeerPath> {
-
-        private final NodeId peer;
-        private final long timeoutMillis;
-
-        MigrationTask(NodeId peer, long timeoutMillis) {
-            this.peer = peer;
-            this.timeoutMillis = timeoutMillis;
+    private void begin(NodeId peer, Duration timeout, LoopCall<PeerPath> request) {
+        Link link = links.link(peer).orElse(null);
+        if (link == null) {
+            request.fail(failure(peer, Reason.NOT_LINKED, "there is none"));
+        } else if (link.route().isPresent()) {
+            request.fail(failure(peer, Reason.RELAYED, "it is relayed through other nodes"));
+        } else {
+            link.migrate(timeout.toMillis(), failure -> ended(request, link, failure));
         }
+    }
 
-        @Override
-        public void begin(LoopCall<PeerPath> request) {
-            Link link = links.link(peer).orElse(null);
-            if (link == null) {
-                request.fail(counted(failure(Reason.NOT_LINKED, "there is none")));
-            } else if (link.route().isPresent()) {
-                request.fail(counted(failure(Reason.RELAYED, "it is relayed through other nodes")));
-            } else {
-                link.migrate(timeoutMillis, failure -> ended(request, link, failure));
-            }
+    private void ended(LoopCall<PeerPath> request, Link link, @Nullable MigrationException failure) {
+        PeerPath path = link.path().orElse(null);
+        if (failure != null) {
+            request.fail(counted(failure));
+        } else if (path == null) {
+            request.fail(failure(link.peer(), Reason.NOT_LINKED, "it has ended"));
+        } else {
+            statistics.linksMoved().increment();
+            request.complete(path);
         }
+    }
 
-        private void ended(LoopCall<PeerPath> request, Link link, @Nullable MigrationException failure) {
-            PeerPath path = link.path().orElse(null);
-            if (failure != null) {
-                request.fail(counted(failure));
-            } else if (path == null) {
-                request.fail(counted(failure(Reason.NOT_LINKED, "it has ended")));
-            } else {
-                statistics.linksMoved().increment();
-                request.complete(path);
-            }
-        }
+    private MigrationException failure(NodeId peer, Reason reason, String why) {
+        return counted(new MigrationException(reason, "The link to " + peer + " was not moved: " + why));
+    }
 
-        @Override
-        public Exception rejectedException(String full) {
-            return counted(failure(Reason.REFUSED, full + ", try again later"));
-        }
-
-        @Override
-        public Exception stoppedException() {
-            return counted(failure(Reason.NOT_LINKED, "this node has stopped"));
-        }
-
-        private MigrationException failure(Reason reason, String why) {
-            return new MigrationException(reason, "The link to " + peer + " was not moved: " + why);
-        }
-
-        private MigrationException counted(MigrationException failure) {
-            statistics.linksNotMoved(failure.reason()).increment();
-            return failure;
-        }
+    private MigrationException counted(MigrationException failure) {
+        statistics.linksNotMoved(failure.reason()).increment();
+        return failure;
     }
 }

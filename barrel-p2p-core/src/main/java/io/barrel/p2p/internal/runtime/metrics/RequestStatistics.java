@@ -8,20 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Reports the results of messages and requests. Any thread. */
 public final class RequestStatistics {
 
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<RequestTimers> listeners = new CopyOnWriteArrayList<>();
 
-    /** Notified of each result. */
-    interface Listener {
-
-        /**
-         * A message has arrived, a request was answered, or either has failed.
-         *
-         * @param failure null if it has not failed
-         */
-        void onCompleted(boolean request, @Nullable MessagingFailure failure, long nanos);
-    }
-
-    void addListener(Listener listener) {
+    void addListener(RequestTimers listener) {
         listeners.add(listener);
     }
 
@@ -32,7 +21,7 @@ public final class RequestStatistics {
      * @param nanos since it was sent
      */
     public void onCompleted(boolean request, @Nullable MessagingFailure failure, long nanos) {
-        for (Listener listener : listeners) {
+        for (RequestTimers listener : listeners) {
             listener.onCompleted(request, failure, nanos);
         }
     }

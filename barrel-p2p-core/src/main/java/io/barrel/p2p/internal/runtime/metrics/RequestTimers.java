@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * How long messages and requests took: a timer per kind and outcome, registered by the first of them. The timers are
  * kept here, because the registry needs several new objects to find one, per message and on the loop. Any thread.
  */
-final class RequestTimers implements RequestStatistics.Listener {
+final class RequestTimers {
 
     private final MeterRegistry registry;
     private final Map<String, Timer> messages = new ConcurrentHashMap<>();
@@ -30,8 +30,7 @@ final class RequestTimers implements RequestStatistics.Listener {
         requests.values().remove(removed);
     }
 
-    @Override
-    public void onCompleted(boolean request, @Nullable MessagingFailure failure, long nanos) {
+    void onCompleted(boolean request, @Nullable MessagingFailure failure, long nanos) {
         Map<String, Timer> timers = request ? requests : messages;
         String outcome = failure == null ? "ok" : failure.word();
         Timer timer = timers.get(outcome);

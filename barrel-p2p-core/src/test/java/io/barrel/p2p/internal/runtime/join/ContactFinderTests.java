@@ -128,7 +128,8 @@ class ContactFinderTests {
                     return Map.of();
                 },
                 contact -> false,
-                new RecordingOutcome());
+                this::reached,
+                this::exhausted);
 
         await(found);
         loop.advance(0);
@@ -202,7 +203,8 @@ class ContactFinderTests {
                     throw new IOException("no such zone");
                 },
                 contact -> false,
-                new RecordingOutcome());
+                this::reached,
+                this::exhausted);
 
         settle();
 
@@ -218,8 +220,8 @@ class ContactFinderTests {
             found.accept(contact("late", 9));
             return Map.of();
         };
-        finder.find(hanging, contact -> false, new RecordingOutcome());
-        finder.find(source(contact("a", 2)), contact -> false, new RecordingOutcome());
+        finder.find(hanging, contact -> false, this::reached, this::exhausted);
+        finder.find(source(contact("a", 2)), contact -> false, this::reached, this::exhausted);
 
         loop.advance(10_000);
 
@@ -231,14 +233,14 @@ class ContactFinderTests {
     void stoppedWorkerExhaustsTheSearch() {
         worker.shutdownNow();
 
-        finder.find(source(contact("a", 2)), contact -> false, new RecordingOutcome());
+        finder.find(source(contact("a", 2)), contact -> false, this::reached, this::exhausted);
         loop.advance(0);
 
         assertThat(events).singleElement().asString().startsWith("nobody of 0");
     }
 
     private ContactAttempts find(Contact... contacts) {
-        ContactAttempts attempts = finder.find(source(contacts), contact -> false, new RecordingOutcome());
+        ContactAttempts attempts = finder.find(source(contacts), contact -> false, this::reached, this::exhausted);
         settle();
         return attempts;
     }
@@ -272,16 +274,11 @@ class ContactFinderTests {
         return new PeerAddress("127.0.0.1", port);
     }
 
-    private final class RecordingOutcome implements ContactFinder.Outcome {
+    private void reached(Peer contact) {
+        events.add("reached " + contact.node());
+    }
 
-        @Override
-        public void onReached(Peer contact) {
-            events.add("reached " + contact.node());
-        }
-
-        @Override
-        public void onExhausted(ContactAttempts attempts) {
-            events.add("nobody of " + attempts.known() + ": " + attempts.summary());
-        }
+    private void exhausted(ContactAttempts attempts) {
+        events.add("nobody of " + attempts.known() + ": " + attempts.summary());
     }
 }
