@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -284,26 +285,18 @@ public final class Claims implements Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof SeatNotice seatNotice) {
-            Joined joinedGroup = joined.get(seatNotice.group());
-            if (joinedGroup != null) {
-                dispatch(joinedGroup.listener(), seatNotice);
-            }
+            ifJoined(seatNotice.group(), group -> dispatch(group.listener(), seatNotice));
         } else if (notice instanceof HeldElsewhere elsewhere) {
-            Joined joinedGroup = joined.get(elsewhere.group());
-            if (joinedGroup != null) {
-                joinedGroup.listener().onHeldElsewhere(elsewhere.held());
-            }
-        } else if (notice instanceof MoveCancelled cancelled) {
-            Joined joinedGroup = joined.get(cancelled.group());
-            if (joinedGroup != null) {
-                joinedGroup.listener().onMoveCancelled(cancelled.seat(), cancelled.fence());
-            }
+            ifJoined(elsewhere.group(), group -> group.listener().onHeldElsewhere(elsewhere.held()));
+        } else if (notice instanceof MoveCancelled move) {
+            ifJoined(move.group(), group -> group.listener().onMoveCancelled(move.seat(), move.fence()));
         } else if (notice instanceof FitnessCheckRequested request) {
-            Joined joinedGroup = joined.get(request.group());
-            if (joinedGroup != null) {
-                checkFitness(request.group(), joinedGroup);
-            }
+            ifJoined(request.group(), group -> checkFitness(request.group(), group));
         }
+    }
+
+    private void ifJoined(String group, Consumer<Joined> action) {
+        Optional.ofNullable(joined.get(group)).ifPresent(action);
     }
 
     private void checkFitness(String group, Joined participation) {

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
@@ -97,7 +98,8 @@ public final class NodeStatistics {
         outcomes = each(MessageType.class, () -> new Outcomes(new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
-    private static <K extends Enum<K>, V> Map<K, V> each(Class<K> type, Supplier<V> counter) {
+    /** A counter for each constant. */
+    static <K extends Enum<K>, V> Map<K, V> each(Class<K> type, Supplier<V> counter) {
         Map<K, V> counters = new EnumMap<>(type);
         for (K constant : type.getEnumConstants()) {
             counters.put(constant, counter.get());
@@ -145,7 +147,7 @@ public final class NodeStatistics {
         if (event instanceof PeerUp) {
             peersUp.increment();
         } else if (event instanceof PeerDown down) {
-            down(down.reason()).increment();
+            of(peersDown, down.reason()).increment();
         } else if (event instanceof NodeJoined) {
             joined.increment();
         } else if (event instanceof NodeLeft) {
@@ -229,20 +231,12 @@ public final class NodeStatistics {
         }
     }
 
-    LongAdder down(DownReason reason) {
-        return of(peersDown, reason);
-    }
-
     /** Gossip of other members that was refused for that reason. */
     public LongAdder refused(ReplicaPolicy.Refusal refusal) {
         return of(refused, refusal);
     }
 
-    private static <K, V> V of(Map<K, V> counters, K key) {
-        V counter = counters.get(key);
-        if (counter == null) {
-            throw new IllegalStateException("no counter for " + key);
-        }
-        return counter;
+    static <K, V> V of(Map<K, V> counters, K key) {
+        return Objects.requireNonNull(counters.get(key));
     }
 }

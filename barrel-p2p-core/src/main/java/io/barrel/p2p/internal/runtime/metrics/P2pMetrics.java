@@ -1,12 +1,9 @@
 package io.barrel.p2p.internal.runtime.metrics;
 
-import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.internal.io.keys.AuthStatistics;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
-import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.runtime.metrics.NodeStatistics.MessageType;
 import io.barrel.p2p.membership.Views;
-import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.transport.Connection;
 import io.barrel.p2p.transport.TransportStatistics;
@@ -91,15 +88,9 @@ public final class P2pMetrics implements MeterBinder {
                     .register(registry);
         }
         counter(registry, "hyparview.peer.up", statistics.peersUp, "Neighbours added to the active view");
-        for (DownReason reason : DownReason.values()) {
-            counter(
-                    registry,
-                    "hyparview.peer.down",
-                    statistics.down(reason),
-                    "Neighbours removed from the active view",
-                    "reason",
-                    reason.word());
-        }
+        String removed = "Neighbours removed from the active view";
+        statistics.peersDown.forEach(
+                (reason, count) -> counter(registry, "hyparview.peer.down", count, removed, "reason", reason.word()));
         counter(registry, "hyparview.joined", statistics.joined, "Times this node joined the cluster");
         counter(registry, "hyparview.left", statistics.left, "Times this node left the cluster on request");
         counter(registry, "hyparview.shuffle", statistics.shuffles, "Elapsed shuffle periods");
@@ -170,15 +161,8 @@ public final class P2pMetrics implements MeterBinder {
     private void bindRoster(MeterRegistry registry) {
         statistics.suspicions.forEach((reason, count) ->
                 counter(registry, "roster.suspicions", count, "Suspicions of members", "reason", reason.word()));
-        for (ReplicaPolicy.Refusal refusal : ReplicaPolicy.Refusal.values()) {
-            counter(
-                    registry,
-                    "refused",
-                    statistics.refused(refusal),
-                    "Refused updates from other members",
-                    "refusal",
-                    refusal.label());
-        }
+        statistics.refused.forEach((refusal, count) ->
+                counter(registry, "refused", count, "Refused updates from other members", "refusal", refusal.label()));
     }
 
     private void bindAuthentication(MeterRegistry registry) {
@@ -219,30 +203,20 @@ public final class P2pMetrics implements MeterBinder {
     private void bindTransport(MeterRegistry registry) {
         bytes(registry, "transport.sent", "UDP payload sent", TransportStatistics::bytesSent);
         bytes(registry, "transport.received", "UDP payload received", TransportStatistics::bytesReceived);
-        FunctionCounter.builder(
-                        PREFIX + "transport.cpu", transport, now -> now.get().loopNanos() / 1e9)
+        transportCounter("transport.cpu", now -> now.loopNanos() / 1e9)
                 .description("CPU time of the network thread")
                 .baseUnit("seconds")
                 .register(registry);
         connections(registry, "active", () -> count(true));
         connections(registry, "idle", () -> count(false));
         connections(registry, "pending", () -> transport.get().pendingHandshakes());
-        FunctionCounter.builder(
-                        PREFIX + "streams.preamble.dropped",
-                        transport,
-                        now -> now.get().preambleDropped())
+        transportCounter("streams.preamble.dropped", TransportStatistics::preambleDropped)
                 .description("QUIC streams refused for their preamble")
                 .register(registry);
-        FunctionCounter.builder(
-                        PREFIX + "transport.frames.malformed",
-                        transport,
-                        now -> now.get().framesMalformed())
+        transportCounter("transport.frames.malformed", TransportStatistics::framesMalformed)
                 .description("Invalid frames, which close their link")
                 .register(registry);
-        FunctionCounter.builder(
-                        PREFIX + "transport.handshakes.shed",
-                        transport,
-                        now -> now.get().handshakesShed())
+        transportCounter("transport.handshakes.shed", TransportStatistics::handshakesShed)
                 .description("Inbound connections refused because too many were pending")
                 .register(registry);
     }
@@ -251,25 +225,17 @@ public final class P2pMetrics implements MeterBinder {
         roundTrip(registry, "nearest", times -> times[0]);
         roundTrip(registry, "median", times -> times[times.length / 2]);
         roundTrip(registry, "farthest", times -> times[times.length - 1]);
-        FunctionCounter.builder(
-                        PREFIX + "path.packets.sent",
-                        transport,
-                        now -> now.get().packetsSent())
+        transportCounter("path.packets.sent", TransportStatistics::packetsSent)
                 .description("Packets sent on links")
                 .register(registry);
-        FunctionCounter.builder(
-                        PREFIX + "path.packets.lost",
-                        transport,
-                        now -> now.get().packetsLost())
+        transportCounter("path.packets.lost", TransportStatistics::packetsLost)
                 .description("Packets not acknowledged in time")
                 .register(registry);
     }
 
     private void bindMigrations(MeterRegistry registry) {
         migrations(registry, "ok", statistics.linksMoved());
-        for (MigrationException.Reason reason : MigrationException.Reason.values()) {
-            migrations(registry, reason.word(), statistics.linksNotMoved(reason));
-        }
+        statistics.linksNotMoved.forEach((reason, count) -> migrations(registry, reason.word(), count));
     }
 
     private static void migrations(MeterRegistry registry, String outcome, LongAdder count) {
@@ -293,10 +259,14 @@ public final class P2pMetrics implements MeterBinder {
 
     private void bytes(
             MeterRegistry registry, String name, String description, ToDoubleFunction<TransportStatistics> count) {
-        FunctionCounter.builder(PREFIX + name, transport, source -> count.applyAsDouble(source.get()))
+        transportCounter(name, count)
                 .description(description)
                 .baseUnit(BaseUnits.BYTES)
                 .register(registry);
+    }
+
+    private FunctionCounter.Builder<?> transportCounter(String name, ToDoubleFunction<TransportStatistics> count) {
+        return FunctionCounter.builder(PREFIX + name, transport, source -> count.applyAsDouble(source.get()));
     }
 
     private static void connections(MeterRegistry registry, String state, Supplier<Number> count) {
@@ -313,8 +283,7 @@ public final class P2pMetrics implements MeterBinder {
                 .count();
     }
 
-    private static void counter(
-            MeterRegistry registry, String name, LongAdder count, String description, String... tags) {
+    static void counter(MeterRegistry registry, String name, LongAdder count, String description, String... tags) {
         FunctionCounter.builder(PREFIX + name, count, LongAdder::doubleValue)
                 .description(description)
                 .tags(tags)
