@@ -15,10 +15,10 @@ import java.time.Clock;
 import java.util.function.Supplier;
 
 /**
- * The TLS certificate of a node on disk: {@code node.key} and {@code node.crt} (PEM). Any thread may read; changes
- * block on the disk and are not safe for use by several threads.
+ * The TLS certificate of a node on disk: {@code node.key} and {@code node.crt} (PEM). Blocks on the disk; not safe for
+ * use by several threads.
  */
-final class FileCertificate implements CertificateHolder {
+final class FileCertificate {
 
     private static final int MAX_FILE = 65_536;
 
@@ -26,24 +26,22 @@ final class FileCertificate implements CertificateHolder {
     private final NodeId node;
     private final Clock clock;
     private final SecureRandom random;
-    private volatile NodeCertificate certificate;
 
-    /**
-     * Loads the pair or creates one.
-     *
-     * @param files recovered
-     * @param node the subject of new certificates
-     */
+    /** Reads nothing yet. The node is the subject of new certificates. */
     FileCertificate(KeyPairFiles files, NodeId node, Clock clock, SecureRandom random) {
         this.files = files;
         this.node = node;
         this.clock = clock;
         this.random = random;
-        this.certificate = parse(files.loadOrCreate("certificate", () -> pair(generate())));
     }
 
     static KeyPairFiles files(SecureFiles secureFiles, Path directory) {
         return new KeyPairFiles(secureFiles, directory, "node.key", "node.crt", MAX_FILE);
+    }
+
+    /** Loads the pair or creates one. The files must have been recovered. */
+    NodeCertificate load() {
+        return parse(files.loadOrCreate("certificate", () -> pair(generate())));
     }
 
     private NodeCertificate parse(Pair pair) {
@@ -64,7 +62,7 @@ final class FileCertificate implements CertificateHolder {
         }
     }
 
-    private NodeCertificate generate() {
+    NodeCertificate generate() {
         return NodeCertificate.generate(node, clock.instant(), NodeCertificate.DEFAULT_VALIDITY, random);
     }
 
@@ -72,24 +70,17 @@ final class FileCertificate implements CertificateHolder {
         return new Pair(certificate.privateKeyPem(), certificate.certificatePem());
     }
 
-    @Override
-    public NodeCertificate certificate() {
-        return certificate;
+    /**
+     * The certificate that was replaced last.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    NodeCertificate replacedBy(NodeCertificate current) throws IOException {
+        return parse(files.replacedBy(pair(current)));
     }
 
-    @Override
-    public RotationResult rotate() throws IOException {
-        return replace(generate());
-    }
-
-    @Override
-    public RotationResult rollback() throws IOException {
-        return replace(parse(files.replacedBy(pair(certificate))));
-    }
-
-    private RotationResult replace(NodeCertificate next) throws IOException {
+    RotationResult replace(NodeCertificate next) throws IOException {
         Path backup = files.rotate(pair(next), clock.instant());
-        certificate = next;
         return new RotationResult(files.privateFile(), files.publicFile(), backup, next.fingerprint(), false);
     }
 }

@@ -36,13 +36,17 @@ public final class NodeKeys implements KeyRotation {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.security.NodeKeys");
 
     private final IdentityKeys identity;
-    private final CertificateHolder certificate;
+    private final FileCertificate disk;
+    private final @Nullable CertificateSource source;
     private final NodeId node;
+    private volatile NodeCertificate certificate;
     private volatile Consumer<KeyRotated> listener = rotated -> {};
 
-    private NodeKeys(IdentityKeys identity, CertificateHolder certificate, NodeId node) {
+    private NodeKeys(IdentityKeys identity, FileCertificate disk, @Nullable CertificateSource source, NodeId node) {
         this.identity = identity;
-        this.certificate = certificate;
+        this.disk = disk;
+        this.source = source;
+        this.certificate = source == null ? disk.load() : source.current();
         this.node = node;
     }
 
@@ -82,28 +86,21 @@ public final class NodeKeys implements KeyRotation {
             SecureRandom random,
             SecureFiles files) {
         files.openDirectory(keyDir);
-        if (source != null) {
-            IdentityKeys identity = new IdentityKeys(files, keyDir, clock, random);
-            return resigned(new NodeKeys(
-                    identity,
-                    new SourcedCertificate(source),
-                    naming.apply(identity.identity().publicKey())));
-        }
-        files.openDirectory(certDir);
-        if (sameFile(keyDir, certDir)) {
-            throw new InvalidConfigurationException(
-                    "tls.cert-dir",
-                    certDir,
-                    "is also auth.key-dir, but both contain a node.key: set two different directories");
-        }
         KeyPairFiles certificateFiles = FileCertificate.files(files, certDir);
-        certificateFiles.recover();
+        if (source == null) {
+            files.openDirectory(certDir);
+            if (sameFile(keyDir, certDir)) {
+                throw new InvalidConfigurationException(
+                        "tls.cert-dir",
+                        certDir,
+                        "is also auth.key-dir, but both contain a node.key: set two different directories");
+            }
+            certificateFiles.recover();
+        }
         IdentityKeys identity = new IdentityKeys(files, keyDir, clock, random);
         NodeId node = naming.apply(identity.identity().publicKey());
-        return resigned(new NodeKeys(identity, new FileCertificate(certificateFiles, node, clock, random), node));
-    }
-
-    private static NodeKeys resigned(NodeKeys keys) {
+        FileCertificate disk = new FileCertificate(certificateFiles, node, clock, random);
+        NodeKeys keys = new NodeKeys(identity, disk, source, node);
         keys.resignSuccession();
         return keys;
     }
@@ -164,7 +161,7 @@ public final class NodeKeys implements KeyRotation {
 
     /** The certificate in use. */
     public NodeCertificate certificate() {
-        return certificate.certificate();
+        return certificate;
     }
 
     /**
@@ -173,10 +170,10 @@ public final class NodeKeys implements KeyRotation {
      * @throws IllegalStateException if the certificate comes from the disk
      */
     public synchronized void replaceCertificate(NodeCertificate next) {
-        if (!(certificate instanceof SourcedCertificate sourced)) {
+        if (source == null) {
             throw new IllegalStateException("The certificate of " + node + " is on its disk: rotate it");
         }
-        sourced.replace(next);
+        certificate = next;
         log.atInfo()
                 .addKeyValue("node", node)
                 .addKeyValue("fingerprint", next.fingerprint())
@@ -190,7 +187,7 @@ public final class NodeKeys implements KeyRotation {
 
     @Override
     public RotationResult rotateCertificate() {
-        return change(KeyRotated.Kind.CERTIFICATE, "rotation", "Rotated", certificate::rotate);
+        return change(KeyRotated.Kind.CERTIFICATE, "rotation", "Rotated", () -> use(disk().generate()));
     }
 
     @Override
@@ -200,7 +197,22 @@ public final class NodeKeys implements KeyRotation {
 
     @Override
     public RotationResult rollbackCertificate() {
-        return change(KeyRotated.Kind.CERTIFICATE, "rollback", "Rolled back", certificate::rollback);
+        Change rollback = () -> use(disk().replacedBy(certificate));
+        return change(KeyRotated.Kind.CERTIFICATE, "rollback", "Rolled back", rollback);
+    }
+
+    private FileCertificate disk() {
+        if (source != null) {
+            throw new IllegalStateException("The certificate comes from " + source.origin() + ": renew it there");
+        }
+        return disk;
+    }
+
+    /** If it cannot be written, the present certificate stays in use. */
+    private RotationResult use(NodeCertificate next) throws IOException {
+        RotationResult result = disk.replace(next);
+        certificate = next;
+        return result;
     }
 
     private RotationResult change(KeyRotated.Kind kind, String noun, String verb, Change change) {

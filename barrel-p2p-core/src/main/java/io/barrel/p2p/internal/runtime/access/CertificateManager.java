@@ -135,16 +135,11 @@ public final class CertificateManager {
     public void checkExpiry() {
         Instant begin = keys.certificate().x509().getNotBefore().toInstant();
         Instant end = keys.certificate().x509().getNotAfter().toInstant();
-        if (config.source() == null && begin.isAfter(clock.instant())) {
-            // Made while the clock was ahead.
-            if (rotating.compareAndSet(false, true)) {
-                rotate(end);
-            }
-            return;
-        }
+        boolean madeWhileClockAhead = config.source() == null && begin.isAfter(clock.instant());
         Duration remaining = Duration.between(clock.instant(), end);
         Duration rotateBefore = config.autoRotateBefore();
-        if (rotateBefore != null && remaining.compareTo(rotateBefore) <= 0 && rotating.compareAndSet(false, true)) {
+        boolean due = rotateBefore != null && remaining.compareTo(rotateBefore) <= 0;
+        if ((madeWhileClockAhead || due) && rotating.compareAndSet(false, true)) {
             rotate(end);
         }
     }
