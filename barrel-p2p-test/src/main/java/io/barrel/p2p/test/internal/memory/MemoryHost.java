@@ -8,8 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +37,9 @@ public final class MemoryHost implements NodeRuntime {
         this.address = address;
         this.random = random;
         this.process = new SimulatedProcess(network.time());
-        this.clock = new HostClock(network.time().clock());
+        Clock shared = network.time().clock();
+        InstantSource skewed = () -> shared.instant().plus(clockAhead);
+        this.clock = skewed.withZone(shared.getZone());
     }
 
     /** Sets the wall clock of this host that far ahead of the time of the network. */
@@ -125,30 +126,5 @@ public final class MemoryHost implements NodeRuntime {
     @Override
     public String toString() {
         return address.toString();
-    }
-
-    /** The clock of the network, plus the difference that is set for this host. */
-    private final class HostClock extends Clock {
-
-        private final Clock right;
-
-        HostClock(Clock right) {
-            this.right = right;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return right.getZone();
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return new HostClock(right.withZone(zone));
-        }
-
-        @Override
-        public Instant instant() {
-            return right.instant().plus(clockAhead);
-        }
     }
 }

@@ -3,8 +3,9 @@ package io.barrel.p2p.test.internal.memory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,14 +23,15 @@ public final class VirtualTime {
     public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private volatile Thread owner = Thread.currentThread();
-    private final PriorityQueue<Task> tasks = new PriorityQueue<>();
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>(
+            Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.sequence));
     private final Queue<Task> fromOtherThreads = new ConcurrentLinkedQueue<>();
     private volatile long now;
     private volatile long skipped;
     private long nextSequence;
 
     /** A task and its time. */
-    public static final class Task implements Comparable<Task> {
+    public static final class Task {
 
         private final long due;
         private final long sequence;
@@ -47,22 +49,6 @@ public final class VirtualTime {
 
         void cancel() {
             cancelled = true;
-        }
-
-        @Override
-        public int compareTo(Task other) {
-            int byTime = Long.compare(due, other.due);
-            return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return this == other;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(sequence);
         }
     }
 
@@ -87,7 +73,8 @@ public final class VirtualTime {
 
     /** The wall clock of this time. */
     public Clock clock() {
-        return new WallClock(ZoneOffset.UTC);
+        InstantSource source = () -> START.plusMillis(wall());
+        return source.withZone(ZoneOffset.UTC);
     }
 
     /** Runs a task after some milliseconds. Any thread. */
@@ -164,31 +151,6 @@ public final class VirtualTime {
             throw new IllegalStateException("Only the thread of the test, " + owner.getName()
                     + ", can advance the time of an in-memory cluster, not "
                     + Thread.currentThread().getName() + ": do it in the test itself");
-        }
-    }
-
-    /** {@link #START} plus the time that has passed. */
-    private final class WallClock extends Clock {
-
-        private final ZoneId zone;
-
-        WallClock(ZoneId zone) {
-            this.zone = zone;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return zone;
-        }
-
-        @Override
-        public Clock withZone(ZoneId other) {
-            return new WallClock(other);
-        }
-
-        @Override
-        public Instant instant() {
-            return START.plusMillis(wall());
         }
     }
 }
