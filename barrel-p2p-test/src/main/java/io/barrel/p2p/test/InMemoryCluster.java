@@ -2,7 +2,7 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.test.internal.TestHost;
 import io.barrel.p2p.test.internal.memory.MemoryHost;
 import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.PeerAddress;
@@ -85,7 +85,7 @@ public final class InMemoryCluster extends TestCluster {
      * @param ahead how far it is ahead of {@link #clock}; if negative, it is behind
      */
     public void clock(TestNode node, Duration ahead) {
-        ((InMemoryHost) node.host()).host().clockAhead(ahead);
+        ((MemoryHost) node.host()).clockAhead(ahead);
     }
 
     /**
@@ -104,12 +104,12 @@ public final class InMemoryCluster extends TestCluster {
     @Override
     TestHost newHost() {
         int number = ++hostCount;
-        return new InMemoryHost(network.host(new PeerAddress("10.0." + number / 256 + "." + number % 256, PORT)));
+        return network.host(new PeerAddress("10.0." + number / 256 + "." + number % 256, PORT));
     }
 
     @Override
     void cut(TestHost from, TestHost to) {
-        network.cut(((InMemoryHost) from).host(), ((InMemoryHost) to).host());
+        network.cut((MemoryHost) from, (MemoryHost) to);
     }
 
     @Override
@@ -127,46 +127,4 @@ public final class InMemoryCluster extends TestCluster {
 
     @Override
     void closeNetwork() {}
-
-    /** A host in memory. */
-    private record InMemoryHost(MemoryHost host) implements TestHost {
-
-        @Override
-        public PeerAddress address() {
-            return host.address();
-        }
-
-        @Override
-        public NodeRuntime runtime() {
-            return host;
-        }
-
-        @Override
-        public void configure(BarrelP2pConfig.Builder node) {
-            node.bindAddress(address().host())
-                    .listenPort(address().port())
-                    .advertiseHost(address().host())
-                    .advertisePort(address().port());
-        }
-
-        @Override
-        public void pause() {
-            host.pause();
-        }
-
-        @Override
-        public void resume() {
-            host.resume();
-        }
-
-        @Override
-        public void crash() {
-            host.crash();
-        }
-
-        @Override
-        public void revive() {
-            host.revive();
-        }
-    }
 }

@@ -1,6 +1,8 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.test.internal.TestHost;
+import io.barrel.p2p.test.internal.quic.QuicHost;
 import io.barrel.p2p.test.udp.Direction;
 import io.barrel.p2p.test.udp.UdpFaultProxy;
 import io.barrel.p2p.test.udp.UdpFaults;

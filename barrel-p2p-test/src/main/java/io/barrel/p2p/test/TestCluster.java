@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.test.internal.TestHost;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -93,7 +94,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         NodeId name = Objects.requireNonNullElse(application.nodeName(), APPLICATION);
         BarrelP2pConfig.Builder config = application.toBuilder().nodeName(name);
         host.configure(config);
-        nodes.add(new TestNode(name, BarrelP2p.create(config.build(), host.runtime()), host, log));
+        nodes.add(new TestNode(name, BarrelP2p.create(config.build(), host), host, log));
     }
 
     /** Starts the first nodes. Must be called once, when the subclass is complete. */
@@ -142,7 +143,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
                 .contactNodes(contacts);
         settings.configure(config, index);
         host.configure(config);
-        return new TestNode(name, BarrelP2p.create(config.build(), host.runtime()), host, log);
+        return new TestNode(name, BarrelP2p.create(config.build(), host), host, log);
     }
 
     private void start(TestNode node) {

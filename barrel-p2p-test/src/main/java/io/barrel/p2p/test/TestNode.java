@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.test.internal.TestHost;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Set;

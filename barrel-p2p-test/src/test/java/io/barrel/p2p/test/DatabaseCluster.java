@@ -119,7 +119,7 @@ final class DatabaseCluster implements AutoCloseable {
 
     /** All entries that a node has set aside on its disk. */
     static List<ReplicaEntry> setAside(TestNode node) {
-        MemoryStore disk = (MemoryStore) node.host().runtime().store(Path.of(""));
+        MemoryStore disk = (MemoryStore) node.host().store(Path.of(""));
         return disk.setAside().stream().flatMap(file -> file.entries().stream()).toList();
     }
 

@@ -1,8 +1,9 @@
 package io.barrel.p2p.test.internal.memory;
 
+import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.runtime.engine.BoundTransport;
-import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.test.internal.TestHost;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The machine on which a node runs. It provides the runtime of the node, and stays the same when the node is restarted.
  */
-public final class MemoryHost implements NodeRuntime {
+public final class MemoryHost implements TestHost {
 
     private final MemoryNetwork network;
     private final PeerAddress address;
@@ -47,28 +48,38 @@ public final class MemoryHost implements NodeRuntime {
         clockAhead = ahead;
     }
 
-    /** The address at which the node is reached. */
+    @Override
     public PeerAddress address() {
         return address;
     }
 
+    @Override
+    public void configure(BarrelP2pConfig.Builder node) {
+        node.bindAddress(address.host())
+                .listenPort(address.port())
+                .advertiseHost(address.host())
+                .advertisePort(address.port());
+    }
+
     /** Pauses every thread of the node where it is; what arrives for the node waits. */
+    @Override
     public void pause() {
         process.pause();
     }
 
-    /** Lets a paused node continue. */
+    @Override
     public void resume() {
         process.resume();
     }
 
     /** Crashes the node without notifying the others. Its object must still be stopped, which is silent then. */
+    @Override
     public void crash() {
         process.kill();
         network.unbind(address);
     }
 
-    /** Prepares the host for the next start of the node. */
+    @Override
     public void revive() {
         process = new SimulatedProcess(network.time());
     }

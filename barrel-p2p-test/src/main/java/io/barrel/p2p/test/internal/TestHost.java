@@ -1,17 +1,14 @@
-package io.barrel.p2p.test;
+package io.barrel.p2p.test.internal;
 
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.wire.PeerAddress;
 
 /** The host on which a node of a test cluster runs. It stays the same when the node is restarted. */
-interface TestHost {
+public interface TestHost extends NodeRuntime {
 
     /** The address at which others dial it. */
     PeerAddress address();
-
-    /** The runtime of the node. */
-    NodeRuntime runtime();
 
     /** Configures the node for its host. */
     void configure(BarrelP2pConfig.Builder node);

@@ -1,11 +1,16 @@
 package io.barrel.p2p.test.internal.quic;
 
+import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.internal.runtime.engine.BoundTransport;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.test.internal.TestHost;
+import io.barrel.p2p.test.udp.UdpFaultProxy;
 import io.barrel.p2p.wire.PeerAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,40 +19,88 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime of a real node whose threads can be paused, and which can crash. */
-public final class GatedRuntime implements NodeRuntime {
+/** The host of a QUIC test node: a loopback port behind a proxy. The node advertises the address of the proxy. */
+public final class QuicHost implements TestHost {
 
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    private final UdpFaultProxy proxy;
     private final NodeRuntime real = new QuicRuntime();
-    private final Consumer<PeerAddress> bound;
+    private final Runnable onChange;
+    private volatile @Nullable InetSocketAddress socket;
+    private volatile boolean dead;
     private volatile PauseGate gate = new PauseGate();
 
-    /** A runtime that reports at each start where its node is bound. */
-    public GatedRuntime(Consumer<PeerAddress> bound) {
-        this.bound = bound;
+    /**
+     * Creates a host behind a proxy with that seed.
+     *
+     * @param onChange called when the node was bound to another port, was crashed, or is prepared for its next start
+     */
+    public QuicHost(long seed, Runnable onChange) {
+        this.proxy = UdpFaultProxy.open(new InetSocketAddress(LOOPBACK, 0), seed);
+        this.onChange = onChange;
     }
 
-    /** Pauses every thread of the node where it is; returns when all are paused. */
+    private void onBound(PeerAddress address) {
+        InetSocketAddress bound = new InetSocketAddress(LOOPBACK, address.port());
+        socket = bound;
+        proxy.target(bound);
+        onChange.run();
+    }
+
+    /** The proxy at which others dial the node. */
+    public UdpFaultProxy proxy() {
+        return proxy;
+    }
+
+    /** The address from which the node sends packets; null before its first start. */
+    public @Nullable InetSocketAddress socket() {
+        return socket;
+    }
+
+    /** Whether the node has crashed since it was last revived. */
+    public boolean isDead() {
+        return dead;
+    }
+
+    @Override
+    public PeerAddress address() {
+        return new PeerAddress(LOOPBACK.getHostAddress(), proxy.address().getPort());
+    }
+
+    @Override
+    public void configure(BarrelP2pConfig.Builder node) {
+        node.bindAddress(LOOPBACK.getHostAddress())
+                .listenPort(0)
+                .advertiseHost(address().host())
+                .advertisePort(address().port());
+    }
+
+    @Override
     public void pause() {
         gate.pause();
     }
 
-    /** Lets the threads continue. */
+    @Override
     public void resume() {
         gate.resume();
     }
 
-    /** From now on no code of the node runs, and stopping it takes no time. */
-    public void kill() {
+    @Override
+    public void crash() {
+        dead = true;
+        onChange.run();
         gate.kill();
     }
 
-    /** Prepares the runtime for the next start of the node. */
+    @Override
     public void revive() {
+        dead = false;
         gate = new PauseGate();
+        onChange.run();
     }
 
     @Override
@@ -56,7 +109,7 @@ public final class GatedRuntime implements NodeRuntime {
         BoundTransport opened = real.bind(config);
         Transport transport = opened.transport();
         currentGate.add(transport.loop());
-        bound.accept(transport.boundAddress());
+        onBound(transport.boundAddress());
         return new BoundTransport(
                 new GatedTransport(transport, currentGate),
                 (authenticator, listener) ->
