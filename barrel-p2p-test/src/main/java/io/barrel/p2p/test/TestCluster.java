@@ -45,7 +45,6 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     final TestEventLog log = new TestEventLog(this::now);
     private final List<TestNode> nodes = new ArrayList<>();
     private final List<String> contacts = new ArrayList<>();
-    private final NodeFaults faults = new NodeFaults(this);
     private int nextIndex;
 
     TestCluster(ClusterBuilder settings) {
@@ -186,7 +185,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Stops a node gracefully, removes it and deletes its data. Nodes that are added later have other names. */
     public void remove(TestNode node) {
-        faults.stop(node);
+        stop(node);
         nodes.remove(node);
         contacts.clear();
         nodes.stream().limit(CONTACTS).map(TestNode::contact).forEach(contacts::add);
@@ -272,7 +271,14 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Creates a network partition between those nodes and all others. See {@link #partition(TestNode...)}. */
     public void partition(Collection<TestNode> side) {
-        faults.partition(side);
+        for (TestNode inside : side) {
+            for (TestNode outside : nodes) {
+                if (!side.contains(outside)) {
+                    cut(inside, outside);
+                    cut(outside, inside);
+                }
+            }
+        }
     }
 
     /** Cuts off one direction: what the first node sends does not reach the second. */
@@ -292,12 +298,16 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Pauses the threads of a running node where they are, as SIGSTOP does. */
     public void pause(TestNode node) {
-        faults.pause(node);
+        require(node, TestNode.State.RUNNING);
+        node.host().pause();
+        node.state(TestNode.State.PAUSED);
     }
 
     /** Lets a paused node continue. */
     public void resume(TestNode node) {
-        faults.resume(node);
+        require(node, TestNode.State.PAUSED);
+        node.state(TestNode.State.RUNNING);
+        node.host().resume();
     }
 
     /**
@@ -305,19 +315,35 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
      * notified by its transport.
      */
     public void crash(TestNode node) {
-        faults.crash(node);
+        if (node.isUp()) {
+            node.state(TestNode.State.CRASHED);
+            node.host().crash();
+            node.p2p().stop(Duration.ZERO);
+        }
     }
 
     /** Stops a node gracefully; a paused one continues first. */
     public void stop(TestNode node) {
-        faults.stop(node);
+        if (node.state() == TestNode.State.PAUSED) {
+            resume(node);
+        }
+        if (node.isUp()) {
+            node.p2p().stop();
+            node.state(TestNode.State.STOPPED);
+        }
     }
 
     /** Starts a stopped or crashed node again, with the same keys and pins; stops it first if it runs. */
     public void restart(TestNode node) {
-        faults.stop(node);
+        stop(node);
         node.host().revive();
         start(node);
+    }
+
+    private static void require(TestNode node, TestNode.State state) {
+        if (node.state() != state) {
+            throw new IllegalStateException(node.name() + " is " + node.state() + ", not " + state);
+        }
     }
 
     @Override
@@ -330,7 +356,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     public void close() {
         try {
             heal();
-            nodes.forEach(faults::stop);
+            nodes.forEach(this::stop);
         } finally {
             closeNetwork();
             directories.close();

@@ -1,46 +1,26 @@
 package io.barrel.p2p.test.udp;
 
+import java.util.concurrent.atomic.LongAdder;
+
 /** The datagram counters of one direction. Written by the proxy's thread, read by any. */
-@SuppressWarnings("NonAtomicVolatileUpdate") // written by one thread only
 final class DirectionCounters {
 
-    private volatile long received;
-    private volatile long forwarded;
-    private volatile long lost;
-    private volatile long blocked;
-    private volatile long duplicated;
-    private volatile long reordered;
-    private volatile long dropped;
-
-    void received() {
-        received++;
-    }
-
-    void forwarded() {
-        forwarded++;
-    }
-
-    void lost() {
-        lost++;
-    }
-
-    void blocked() {
-        blocked++;
-    }
-
-    void duplicated() {
-        duplicated++;
-    }
-
-    void reordered() {
-        reordered++;
-    }
-
-    void dropped() {
-        dropped++;
-    }
+    final LongAdder received = new LongAdder();
+    final LongAdder forwarded = new LongAdder();
+    final LongAdder lost = new LongAdder();
+    final LongAdder blocked = new LongAdder();
+    final LongAdder duplicated = new LongAdder();
+    final LongAdder reordered = new LongAdder();
+    final LongAdder dropped = new LongAdder();
 
     ProxyCounts counts() {
-        return new ProxyCounts(received, forwarded, lost, blocked, duplicated, reordered, dropped);
+        return new ProxyCounts(
+                received.sum(),
+                forwarded.sum(),
+                lost.sum(),
+                blocked.sum(),
+                duplicated.sum(),
+                reordered.sum(),
+                dropped.sum());
     }
 }

@@ -9,7 +9,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,7 +39,8 @@ final class ProxyLoop implements Runnable {
     private final Supplier<@Nullable InetSocketAddress> target;
     private final SplittableRandom random;
 
-    private final Map<Direction, DirectionCounters> countersByDirection = new EnumMap<>(Direction.class);
+    private final DirectionCounters targetCounters = new DirectionCounters();
+    private final DirectionCounters clientCounters = new DirectionCounters();
     private final Map<InetSocketAddress, Flow> flows = new LinkedHashMap<>(16, 0.75f, true);
     private final DatagramDelayQueue delayQueue = new DatagramDelayQueue();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_DATAGRAM);
@@ -59,9 +59,6 @@ final class ProxyLoop implements Runnable {
         this.faults = faults;
         this.target = target;
         this.random = new SplittableRandom(seed);
-        for (Direction direction : Direction.values()) {
-            countersByDirection.put(direction, new DirectionCounters());
-        }
         this.selector = Selector.open();
         front.register(selector, SelectionKey.OP_READ);
     }
@@ -71,11 +68,7 @@ final class ProxyLoop implements Runnable {
     }
 
     private DirectionCounters counters(Direction direction) {
-        DirectionCounters counters = countersByDirection.get(direction);
-        if (counters == null) {
-            throw new IllegalStateException("no tally of " + direction);
-        }
-        return counters;
+        return direction == Direction.TO_TARGET ? targetCounters : clientCounters;
     }
 
     void rebind(CompletableFuture<@Nullable Void> done) {
@@ -155,7 +148,7 @@ final class ProxyLoop implements Runnable {
             } else if (from.equals(target.get())) {
                 receive(flow, Direction.TO_CLIENT);
             } else {
-                counters(Direction.TO_CLIENT).dropped();
+                counters(Direction.TO_CLIENT).dropped.increment();
             }
         }
     }
@@ -177,17 +170,17 @@ final class ProxyLoop implements Runnable {
 
     private void receive(Flow flow, Direction direction) {
         DirectionCounters counters = counters(direction);
-        counters.received();
+        counters.received.increment();
         UdpFaults applied = faults.apply(flow.client(), direction);
         if (applied.blocked()) {
-            counters.blocked();
+            counters.blocked.increment();
         } else if (buffer.remaining() > applied.largest() || hits(applied.loss())) {
-            counters.lost();
+            counters.lost.increment();
         } else {
             Datagram datagram = new Datagram(flow, direction, copy());
             enqueue(datagram, applied);
             if (hits(applied.duplicate())) {
-                counters.duplicated();
+                counters.duplicated.increment();
                 enqueue(datagram.copy(), applied);
             }
         }
@@ -202,15 +195,15 @@ final class ProxyLoop implements Runnable {
         DirectionCounters counters = counters(datagram.direction());
         long due = System.nanoTime() + applied.delay().toNanos() + jitter(applied.jitter());
         if (hits(applied.reorder()) && flow.hold(datagram)) {
-            counters.reordered();
+            counters.reordered.increment();
             if (!delayQueue.add(datagram, due + HELD_NANOS)) {
                 flow.onSent(datagram);
-                counters.dropped();
+                counters.dropped.increment();
             }
             return;
         }
         if (!delayQueue.add(datagram, due)) {
-            counters.dropped();
+            counters.dropped.increment();
         }
         Datagram held = flow.release(datagram.direction());
         if (held != null) {
@@ -232,9 +225,9 @@ final class ProxyLoop implements Runnable {
             next.flow().onSent(next);
             DirectionCounters counters = counters(next.direction());
             if (send(next)) {
-                counters.forwarded();
+                counters.forwarded.increment();
             } else {
-                counters.dropped();
+                counters.dropped.increment();
             }
         }
     }
