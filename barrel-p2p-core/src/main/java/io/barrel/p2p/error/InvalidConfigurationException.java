@@ -25,6 +25,12 @@ public final class InvalidConfigurationException extends IllegalArgumentExceptio
         this.problem = problem;
     }
 
+    /** As {@link #InvalidConfigurationException(String, Object, String)}, with the failure that shows the problem. */
+    public InvalidConfigurationException(String property, Object value, String problem, Throwable cause) {
+        this(property, value, problem);
+        initCause(cause);
+    }
+
     private static String shown(Object value) {
         return LogSafeText.of(value instanceof Duration duration ? DurationText.of(duration) : String.valueOf(value));
     }

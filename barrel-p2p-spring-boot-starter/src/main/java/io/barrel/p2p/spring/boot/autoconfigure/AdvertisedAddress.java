@@ -29,13 +29,12 @@ record AdvertisedAddress(@Nullable String host, int port) {
             PeerAddress address = PeerAddress.parse(text);
             return new AdvertisedAddress(address.host(), address.port());
         } catch (MalformedInputException e) {
-            InvalidConfigurationException refused = new InvalidConfigurationException(
+            throw new InvalidConfigurationException(
                     "advertise-address",
                     text,
                     "must have the form host or host:port, an IPv6 address in brackets before a port: "
-                            + e.getMessage());
-            refused.initCause(e);
-            throw refused;
+                            + e.getMessage(),
+                    e);
         }
     }
 

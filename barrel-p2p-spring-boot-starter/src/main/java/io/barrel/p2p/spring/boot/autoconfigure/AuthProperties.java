@@ -66,10 +66,7 @@ public record AuthProperties(
         try {
             return Cookie.of(text);
         } catch (InvalidConfigurationException e) {
-            InvalidConfigurationException refused =
-                    new InvalidConfigurationException("previous-cookies", "******", e.problem());
-            refused.initCause(e);
-            throw refused;
+            throw new InvalidConfigurationException("previous-cookies", "******", e.problem(), e);
         }
     }
 }

@@ -41,10 +41,8 @@ final class Contacts {
             try {
                 read.add(reader.apply(text));
             } catch (MalformedInputException e) {
-                InvalidConfigurationException refused = new InvalidConfigurationException(
-                        property + "[" + i + "]", text, "cannot be read as a contact: " + e.getMessage());
-                refused.initCause(e);
-                throw refused;
+                throw new InvalidConfigurationException(
+                        property + "[" + i + "]", text, "cannot be read as a contact: " + e.getMessage(), e);
             }
         }
         return read;

@@ -59,12 +59,11 @@ final class JdbcStoreConfiguration {
             try {
                 return database.autoCommit(second -> true);
             } catch (CannotGetJdbcConnectionException e) {
-                InvalidConfigurationException tooSmall = new InvalidConfigurationException(
+                throw new InvalidConfigurationException(
                         "jdbc.store.enabled",
                         true,
-                        "holds one connection of the pool, and the pool has no second one: increase the pool size");
-                tooSmall.initCause(e);
-                throw tooSmall;
+                        "holds one connection of the pool, and the pool has no second one: increase the pool size",
+                        e);
             }
         });
     }

@@ -50,13 +50,12 @@ final class NodeConfigMapper {
         try {
             return NodeId.of(UserText.value(name));
         } catch (MalformedInputException e) {
-            InvalidConfigurationException refused = new InvalidConfigurationException(
+            throw new InvalidConfigurationException(
                     "node-name",
                     name,
                     "must have the form name@host, made of letters, digits, '_', '.' and '-';"
-                            + " remove it to have a name derived");
-            refused.initCause(e);
-            throw refused;
+                            + " remove it to have a name derived",
+                    e);
         }
     }
 }

@@ -32,10 +32,8 @@ final class PathProperty {
             Path normal = path.normalize();
             return normal.toString().isEmpty() ? path : normal;
         } catch (FileNotFoundException | InvalidPathException e) {
-            InvalidConfigurationException refusal = new InvalidConfigurationException(
-                    property, text, "must be a path in the file system, such as /var/lib/orders: " + e.getMessage());
-            refusal.initCause(e);
-            throw refusal;
+            throw new InvalidConfigurationException(
+                    property, text, "must be a path in the file system, such as /var/lib/orders: " + e.getMessage(), e);
         }
     }
 

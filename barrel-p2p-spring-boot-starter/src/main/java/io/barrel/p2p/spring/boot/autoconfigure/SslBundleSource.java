@@ -56,16 +56,12 @@ final class SslBundleSource implements CertificateSource {
             bundles.addBundleUpdateHandler(name, source::updated);
             return source;
         } catch (NoSuchSslBundleException e) {
-            throw refused(name, "must be the name of a bundle of spring.ssl.bundle", e);
+            throw new InvalidConfigurationException(
+                    PROPERTY, name, "must be the name of a bundle of spring.ssl.bundle", e);
         } catch (MalformedInputException e) {
-            throw refused(name, "has no certificate that this node can use: " + e.getMessage(), e);
+            throw new InvalidConfigurationException(
+                    PROPERTY, name, "has no certificate that this node can use: " + e.getMessage(), e);
         }
-    }
-
-    private static InvalidConfigurationException refused(String name, String problem, Exception cause) {
-        InvalidConfigurationException refusal = new InvalidConfigurationException(PROPERTY, name, problem);
-        refusal.initCause(cause);
-        return refusal;
     }
 
     private synchronized void updated(SslBundle bundle) {

@@ -86,13 +86,13 @@ public record WebAnnouncement(
         try {
             ServiceNames.require(WebServiceNames.of(application), announced);
         } catch (IllegalArgumentException e) {
-            throw refused(
+            throw new InvalidConfigurationException(
                     "cloud.metadata", announced.size() + " pairs", "must be shorter or fewer: " + e.getMessage(), e);
         }
         try {
             return P2pServiceInstance.of(application, node, announced);
         } catch (MalformedInputException e) {
-            throw refused(
+            throw new InvalidConfigurationException(
                     origin,
                     host + ":" + called,
                     "must be a host and port that others can call, such as 192.0.2.7:8080; " + e.getMessage(),
@@ -146,12 +146,5 @@ public record WebAnnouncement(
         if (paths.ownActuator() != null && servers.managementSecure() != secure) {
             more.putIfAbsent(P2pServiceInstance.MANAGEMENT_SCHEME, servers.managementSecure() ? "https" : "http");
         }
-    }
-
-    private static InvalidConfigurationException refused(
-            String property, String value, String problem, RuntimeException cause) {
-        InvalidConfigurationException refusal = new InvalidConfigurationException(property, value, problem);
-        refusal.initCause(cause);
-        return refusal;
     }
 }

@@ -96,7 +96,7 @@ public final class Schema {
                     .lines()
                     .findFirst()
                     .orElse("");
-            InvalidConfigurationException missing = new InvalidConfigurationException(
+            throw new InvalidConfigurationException(
                     "jdbc.enabled",
                     true,
                     ("needs the table %s (%s). Add %s from the starter's jar to your migrations, or set"
@@ -105,9 +105,8 @@ public final class Schema {
                                     database.sql(table),
                                     cause,
                                     database.dialect().script(),
-                                    part));
-            missing.initCause(e);
-            throw missing;
+                                    part),
+                    e);
         }
     }
 
