@@ -88,30 +88,25 @@ record LeaderOnlyMethod(
                                     ? "private"
                                     : Modifier.isFinal(modifiers) ? "final" : "static")
                             + ", so a proxy cannot prevent it from running on every node",
-                    "Make it neither private, final nor static.",
-                    null);
+                    "Make it neither private, final nor static.");
         }
         if (Modifier.isFinal(method.getDeclaringClass().getModifiers())) {
             throw annotated.invalid(
                     "is in a final class, so a proxy cannot prevent it from running on every node",
-                    "Remove final from the class; in Kotlin, use the plugin kotlin-spring.",
-                    null);
+                    "Remove final from the class; in Kotlin, use the plugin kotlin-spring.");
         }
     }
 
     private static void requireSkippable(AnnotatedMethod annotated, Method method) {
         if (KotlinDetector.isSuspendingFunction(method)) {
             throw annotated.invalid(
-                    "is a suspend function, which may continue on another thread",
-                    "Make it an ordinary function.",
-                    null);
+                    "is a suspend function, which may continue on another thread", "Make it an ordinary function.");
         }
         Class<?> returned = method.getReturnType();
         if (returned != void.class && returned != Optional.class && !isFuture(returned)) {
             throw annotated.invalid(
                     "returns a " + returned.getTypeName() + ", which a node that is not the leader cannot provide",
-                    "Return void, or an Optional or CompletableFuture, which is empty on such nodes.",
-                    null);
+                    "Return void, or an Optional or CompletableFuture, which is empty on such nodes.");
         }
     }
 
@@ -129,8 +124,7 @@ record LeaderOnlyMethod(
                 throw annotated.invalid(
                         "is @Scheduled(cron = \"" + cron + "\"), so a run that is due before a crashed leader"
                                 + " is replaced would be lost",
-                        "Use @P2pScheduled instead of both annotations, or set mayMissTicks = true.",
-                        null);
+                        "Use @P2pScheduled instead of both annotations, or set mayMissTicks = true.");
             }
         }
     }

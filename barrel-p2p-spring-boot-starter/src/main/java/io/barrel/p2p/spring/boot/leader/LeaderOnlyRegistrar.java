@@ -44,8 +44,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
             if (!method.isAdvisedBy(LeaderOnlyInterceptor.class)) {
                 throw method.invalid(
                         "would run on every node, because its bean has no proxy that checks for the leader",
-                        "Do not let a post-processor depend on the bean, and use a context with auto-configuration.",
-                        null);
+                        "Do not let a post-processor depend on the bean, and use a context with auto-configuration.");
             }
         });
     }

@@ -33,8 +33,7 @@ final class MethodJobs {
         if (KotlinDetector.isSuspendingFunction(method.method())) {
             throw method.invalid(
                     "has exactlyOnce, but is a suspend function, which leaves the thread of its transaction",
-                    "Remove suspend: the function is called on a thread that may block.",
-                    null);
+                    "Remove suspend: the function is called on a thread that may block.");
         }
         RunRecords records = records(method);
         RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
@@ -52,8 +51,7 @@ final class MethodJobs {
                     : "barrel.p2p.jdbc.exactly-once.enabled";
             throw method.invalid(
                     "has exactlyOnce, which needs the table p2p_run, but " + property + " is false",
-                    "Set " + property + "=true, or remove exactlyOnce.",
-                    null);
+                    "Set " + property + "=true, or remove exactlyOnce.");
         }
         return records;
     }

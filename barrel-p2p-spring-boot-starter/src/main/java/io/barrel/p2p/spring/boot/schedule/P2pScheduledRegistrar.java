@@ -56,8 +56,7 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled>
                 throw method.invalid(
                         "has the same job name '" + name + "' as "
                                 + other.method().name(),
-                        NAME_REMEDY,
-                        null);
+                        NAME_REMEDY);
             }
         });
     }

@@ -65,7 +65,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
             String topic = method.resolve("topic", annotation.topic(), NAMES::group, TOPIC_REMEDY);
             ScheduledMethod.requireSimple(method);
             if (method.parameterTypes().contains(NodeId.class)) {
-                throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.", null);
+                throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.");
             }
             BeanMethod<Occurrence> bound = method.bind(arguments.of(method));
             Job job = MethodJobs.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
@@ -75,8 +75,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
                 throw method.invalid(
                         "handles the topic '" + topic + "', and so does "
                                 + other.method().name(),
-                        "Give each its own topic.",
-                        null);
+                        "Give each its own topic.");
             }
         });
     }

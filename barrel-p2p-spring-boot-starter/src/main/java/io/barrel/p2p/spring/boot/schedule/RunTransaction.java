@@ -54,8 +54,7 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         }
         throw method.invalid(
                 "has exactlyOnce, but its @Transactional does not use the transaction manager of the DataSource with the cluster's tables",
-                "Name that manager in @Transactional, or make it @Primary.",
-                null);
+                "Name that manager in @Transactional, or make it @Primary.");
     }
 
     /** Whether the manager is one for plain JDBC. */
@@ -88,8 +87,7 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
             throw method.invalid(
                     "has exactlyOnce, but is @Transactional with " + conflict
                             + ", so it cannot join the transaction that records its occurrence",
-                    "Put a plain @Transactional on the method, or remove exactlyOnce.",
-                    null);
+                    "Put a plain @Transactional on the method, or remove exactlyOnce.");
         }
     }
 
@@ -128,8 +126,7 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
             if (!manages(chosen, dataSource)) {
                 throw method.invalid(
                         "has exactlyOnce, but the @P2pTransactionManager does not manage the DataSource with the cluster's tables",
-                        "Mark its DataSource @P2pDataSource, or qualify another manager.",
-                        null);
+                        "Mark its DataSource @P2pDataSource, or qualify another manager.");
             }
             return chosen;
         }
@@ -147,8 +144,7 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
                             + managers.size(),
                     managers.isEmpty()
                             ? "Define a JdbcTransactionManager or a JpaTransactionManager for it."
-                            : "Name one in @Transactional, or mark one @P2pTransactionManager or @Primary.",
-                    null);
+                            : "Name one in @Transactional, or mark one @P2pTransactionManager or @Primary.");
         }
         return managers.get(0);
     }

@@ -55,8 +55,7 @@ record ScheduledMethod(
         if (annotation.exactlyOnce() && recurrence instanceof FixedDelay) {
             throw method.invalid(
                     "has exactlyOnce and a fixedDelay, whose times differ between the sides of a network partition, so that a second run cannot be recognized",
-                    "Use fixedRate or cron, or remove exactlyOnce.",
-                    null);
+                    "Use fixedRate or cron, or remove exactlyOnce.");
         }
         JobOptions options = options(method, annotation);
         BeanMethod<Occurrence> bound = bind(method);
@@ -72,13 +71,12 @@ record ScheduledMethod(
     private static void requireNoConflictingAnnotation(AnnotatedMethod method) {
         if (AnnotatedElementUtils.hasAnnotation(method.method(), Scheduled.class)) {
             throw method.invalid(
-                    "is also @Scheduled, which runs it on every node", "Remove one of the two annotations.", null);
+                    "is also @Scheduled, which runs it on every node", "Remove one of the two annotations.");
         }
         if (AnnotatedElementUtils.hasAnnotation(method.method(), LeaderOnly.class)) {
             throw method.invalid(
                     "is also @LeaderOnly, so it would not run if a node other than the leader is chosen for the job",
-                    "Remove @LeaderOnly: each run takes place on one node anyway.",
-                    null);
+                    "Remove @LeaderOnly: each run takes place on one node anyway.");
         }
         requireSimple(method);
     }
@@ -88,12 +86,11 @@ record ScheduledMethod(
         if (method.isAsync()) {
             throw method.invalid(
                     "is also @Async, so the run would count as finished before it is",
-                    "Remove @Async: the method is called on a thread that may block.",
-                    null);
+                    "Remove @Async: the method is called on a thread that may block.");
         }
         if (method.returnType() != void.class) {
             throw method.invalid(
-                    "returns a value that is not used", "Return void, and throw an exception if the run fails.", null);
+                    "returns a value that is not used", "Return void, and throw an exception if the run fails.");
         }
     }
 
@@ -109,12 +106,12 @@ record ScheduledMethod(
         if (cron.isEmpty()) {
             String what = rate.isEmpty() ? "fixedDelay" : "fixedRate";
             if (!zone.isEmpty()) {
-                throw method.invalid("has a zone, which a " + what + " does not need", "Remove the zone.", null);
+                throw method.invalid("has a zone, which a " + what + " does not need", "Remove the zone.");
             }
             if (rate.isEmpty()
                     && (annotation.missed() != Missed.ONCE
                             || !annotation.notLaterThan().isEmpty())) {
-                throw method.invalid("has a fixedDelay, which misses no runs", "Remove missed and notLaterThan.", null);
+                throw method.invalid("has a fixedDelay, which misses no runs", "Remove missed and notLaterThan.");
             }
             return checked(
                     method,
@@ -124,7 +121,7 @@ record ScheduledMethod(
                     () -> rate.isEmpty() ? Recurrence.fixedDelay(duration(delay)) : Recurrence.every(duration(rate)));
         }
         if (zone.isEmpty()) {
-            throw method.invalid("has a cron expression without a zone", ZONE, null);
+            throw method.invalid("has a cron expression without a zone", ZONE);
         }
         ZoneId in = checked(method, "zone", zone, ZONE, () -> ZoneId.of(zone));
         Recurrence recurrence = checked(
@@ -135,9 +132,7 @@ record ScheduledMethod(
                 () -> new CronRecurrence(cron, in));
         if (recurrence.after(Instant.now()) == null) {
             throw method.invalid(
-                    "has the cron expression '" + cron + "', which never matches",
-                    "Correct the day or the month.",
-                    null);
+                    "has the cron expression '" + cron + "', which never matches", "Correct the day or the month.");
         }
         return recurrence;
     }
@@ -154,8 +149,7 @@ record ScheduledMethod(
             given.add("a fixedDelay");
         }
         if (given.size() != 1) {
-            throw method.invalid(
-                    given.isEmpty() ? "has no schedule" : "has " + String.join(" and ", given), WHEN, null);
+            throw method.invalid(given.isEmpty() ? "has no schedule" : "has " + String.join(" and ", given), WHEN);
         }
     }
 
@@ -212,9 +206,7 @@ record ScheduledMethod(
         }
         if (!types.equals(List.of(Occurrence.class))) {
             throw method.invalid(
-                    "has parameters other than an Occurrence",
-                    "Use an Occurrence as the only parameter, or none.",
-                    null);
+                    "has parameters other than an Occurrence", "Use an Occurrence as the only parameter, or none.");
         }
         return method.bind(List.of(occurrence -> occurrence));
     }

@@ -65,8 +65,7 @@ public final class P2pHandlerRegistrar extends MethodRegistrar<P2pHandler> {
             if (other != null) {
                 throw method.invalid(
                         "handles messages to '" + address + "', and so does " + other.name(),
-                        "Give each its own address.",
-                        null);
+                        "Give each its own address.");
             }
         });
     }

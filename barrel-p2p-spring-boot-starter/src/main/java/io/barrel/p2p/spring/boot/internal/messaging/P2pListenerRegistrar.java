@@ -85,15 +85,13 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
         unmatchedLagged.forEach((method, topic) -> {
             throw method.invalid(
                     "takes Lagged for the topic '" + topic + "', but the bean has no listener to its broadcasts",
-                    "Move it to the bean whose @P2pListener method takes the broadcasts of that topic.",
-                    null);
+                    "Move it to the bean whose @P2pListener method takes the broadcasts of that topic.");
         });
     }
 
     private static void requireVoid(AnnotatedMethod method) {
         if (method.returnType() != void.class) {
-            throw method.invalid(
-                    "returns a value, which a listener cannot do", "Change its return type to void.", null);
+            throw method.invalid("returns a value, which a listener cannot do", "Change its return type to void.");
         }
     }
 
@@ -101,8 +99,7 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
         if (types.contains(Lagged.class)) {
             throw method.invalid(
                     "takes Lagged together with another parameter",
-                    "Write a separate method whose only parameter is Lagged.",
-                    null);
+                    "Write a separate method whose only parameter is Lagged.");
         }
     }
 

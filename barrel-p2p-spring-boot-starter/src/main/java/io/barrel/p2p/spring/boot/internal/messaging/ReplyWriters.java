@@ -52,8 +52,7 @@ final class ReplyWriters {
         if (returned.isNestedAsync()) {
             throw method.invalid(
                     "returns a " + returned.type().getTypeName() + ", which cannot be sent as a reply",
-                    "Return the value itself, or a CompletionStage of it.",
-                    null);
+                    "Return the value itself, or a CompletionStage of it.");
         }
         ReplyWriter known = KNOWN.get(returned.type());
         return known == null ? written(method, returned.type()) : known;
@@ -65,8 +64,7 @@ final class ReplyWriters {
             throw method.invalid(
                     "returns a " + type.getTypeName() + ", but there is no PayloadWriter that can write it",
                     "Add spring-boot-starter-jackson so that replies are written as JSON, define a PayloadWriter bean, or"
-                            + " return void, byte[], ByteBuffer or String.",
-                    null);
+                            + " return void, byte[], ByteBuffer or String.");
         }
         return ReplyWriter.redacting(value -> present.write(value, type));
     }

@@ -147,6 +147,11 @@ public final class AnnotatedMethod {
         return new InvalidMethodException(sentence() + " " + problem, remedy, cause);
     }
 
+    /** As {@link #invalid(String, String, Throwable)}, without a cause. */
+    public InvalidMethodException invalid(String problem, String remedy) {
+        return invalid(problem, remedy, null);
+    }
+
     private String sentence() {
         return "The @" + annotation.getSimpleName() + " method " + name();
     }
@@ -196,14 +201,11 @@ public final class AnnotatedMethod {
             return;
         }
         if (!SuspendFunctions.areCallable()) {
-            throw invalid(
-                    "is a suspend function, and the libraries to call it are missing", SuspendFunctions.REMEDY, null);
+            throw invalid("is a suspend function, and the libraries to call it are missing", SuspendFunctions.REMEDY);
         }
         if (ReturnType.isAsyncType(returnType())) {
             throw invalid(
-                    "is a suspend function that returns a " + returnType().getTypeName(),
-                    "Return the value itself.",
-                    null);
+                    "is a suspend function that returns a " + returnType().getTypeName(), "Return the value itself.");
         }
     }
 
@@ -213,8 +215,7 @@ public final class AnnotatedMethod {
             throw invalid(
                     "cannot be called, because its bean has the scope '" + scope
                             + "', which is not available on threads of the node",
-                    "Move it to a singleton bean.",
-                    null);
+                    "Move it to a singleton bean.");
         }
     }
 
@@ -224,8 +225,7 @@ public final class AnnotatedMethod {
                     "is @Async and returns a " + method.getReturnType().getTypeName()
                             + ", which Spring rejects at each call",
                     "Return void or a CompletableFuture, or remove @Async: the method is called on a thread"
-                            + " that may block.",
-                    null);
+                            + " that may block.");
         }
     }
 

@@ -76,8 +76,7 @@ public final class MethodArguments<M> {
             if (argument == null && converted) {
                 throw method.invalid(
                         "takes the payload as more than one type, the second being " + type.getTypeName(),
-                        "Keep only one of them, or take the " + whole + ".",
-                        null);
+                        "Keep only one of them, or take the " + whole + ".");
             }
             converted |= argument == null;
             arguments.add(argument != null ? argument : converted(method, i, type));
@@ -91,15 +90,13 @@ public final class MethodArguments<M> {
             throw method.invalid(
                     "takes a " + type.getTypeName() + ", but there is no PayloadConverter that can read it",
                     "Add spring-boot-starter-jackson so that payloads are read as JSON, define a PayloadConverter bean, or"
-                            + " take " + whole + ", byte[], ByteBuffer, String or NodeId.",
-                    null);
+                            + " take " + whole + ", byte[], ByteBuffer, String or NodeId.");
         }
         if (present instanceof JacksonPayloadConverter
                 && (ReturnType.isAsyncType(type) || HeaderParameter.isMessage(type))) {
             throw method.invalid(
                     "takes a " + type.getTypeName() + ", which a payload cannot be converted to",
-                    "Take the value itself, or the " + whole + ".",
-                    null);
+                    "Take the value itself, or the " + whole + ".");
         }
         ConvertedPayload converted = new ConvertedPayload(present, type, method.isNullable(index));
         return message -> converted.of(payload.apply(message));
