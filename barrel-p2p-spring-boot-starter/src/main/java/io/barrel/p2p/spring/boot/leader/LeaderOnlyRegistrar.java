@@ -5,9 +5,7 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -58,11 +56,8 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return elections.entrySet().stream()
-                .map(election -> new Registration(
-                        election.getValue().method(), () -> enter(election.getKey(), election.getValue())))
-                .toList();
+    protected void registerAll() {
+        elections.forEach((election, candidate) -> register(candidate.method(), () -> enter(election, candidate)));
     }
 
     private Subscription enter(String election, Candidate candidate) {

@@ -8,7 +8,6 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ScheduledWork;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.config.ScheduledTask;
@@ -79,19 +77,15 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled>
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return Stream.concat(
-                        jobs.values().stream()
-                                .map(job -> new Registration(job.method().name(), () -> declare(job))),
-                        turnedOff.stream()
-                                .map(name -> new Registration(
-                                        "the job " + name, () -> schedules.get().turnOff(name)::close)))
-                .toList();
+    protected void registerAll() {
+        jobs.values().forEach(job -> register(job.method().name(), () -> declare(job)));
+        turnedOff.forEach(
+                name -> register("the job " + name, () -> schedules.get().turnOff(name)::close));
     }
 
     private Subscription declare(ScheduledMethod job) {
         try {
-            return schedules.get().schedule(job.name(), job.recurrence(), job.options(), job)::close;
+            return schedules.get().schedule(job.name(), job.recurrence(), job.options(), job.job())::close;
         } catch (InvalidConfigurationException e) {
             throw new InvalidMethodException(
                     "The @P2pScheduled method " + job.method().name() + " cannot be scheduled: " + e.getMessage(),

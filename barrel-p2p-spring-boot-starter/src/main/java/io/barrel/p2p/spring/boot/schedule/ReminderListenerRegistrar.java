@@ -11,7 +11,6 @@ import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -91,11 +90,8 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return methods.entrySet().stream()
-                .map(handler -> new Registration(
-                        handler.getValue().method().name(), () -> handle(handler.getKey(), handler.getValue())))
-                .toList();
+    protected void registerAll() {
+        methods.forEach((topic, handler) -> register(handler.method().name(), () -> handle(topic, handler)));
     }
 
     private Subscription handle(String topic, Handler handler) {

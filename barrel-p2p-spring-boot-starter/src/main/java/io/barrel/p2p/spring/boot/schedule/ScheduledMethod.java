@@ -34,8 +34,7 @@ import org.springframework.util.ClassUtils;
  * @param job calls the method
  */
 record ScheduledMethod(
-        String name, Recurrence recurrence, JobOptions options, BeanMethod<Occurrence> method, String target, Job job)
-        implements Job {
+        String name, Recurrence recurrence, JobOptions options, BeanMethod<Occurrence> method, String target, Job job) {
 
     private static final String WHEN = "Set either cron and zone, or fixedRate, or fixedDelay.";
     private static final String ZONE =
@@ -228,10 +227,5 @@ record ScheduledMethod(
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
             throw method.invalid("has the " + what + " '" + text + "': " + e.getMessage(), remedy, e);
         }
-    }
-
-    @Override
-    public void run(Occurrence occurrence) throws Exception {
-        job.run(occurrence);
     }
 }

@@ -9,7 +9,6 @@ import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.AnnotationText;
 import io.barrel.p2p.spring.boot.internal.method.BeanRegistrar;
 import io.barrel.p2p.spring.boot.internal.method.MethodArgument;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.internal.method.ReplyWriter;
 import io.barrel.p2p.spring.boot.internal.method.UniqueBean;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
@@ -182,13 +181,9 @@ final class P2pServiceRegistrar extends BeanRegistrar {
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return services.entrySet().stream()
-                .map(service -> new Registration(
-                        service.getValue().bean(),
-                        () -> registry.get()
-                                .register(service.getKey(), service.getValue().metadata(), service.getValue())))
-                .toList();
+    protected void registerAll() {
+        services.forEach((name, service) ->
+                register(service.bean(), () -> registry.get().register(name, service.metadata(), service)));
     }
 
     @Override

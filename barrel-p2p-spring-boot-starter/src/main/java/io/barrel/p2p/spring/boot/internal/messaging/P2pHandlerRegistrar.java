@@ -6,13 +6,11 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.internal.method.ReplyWriter;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +69,9 @@ public final class P2pHandlerRegistrar extends MethodRegistrar<P2pHandler> {
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return handlers.entrySet().stream()
-                .map(handler -> new Registration(
-                        handler.getValue().name(), () -> messaging.get().handle(handler.getKey(), handler.getValue())))
-                .toList();
+    protected void registerAll() {
+        handlers.forEach((address, handler) ->
+                register(handler.name(), () -> messaging.get().handle(address, handler)));
     }
 
     @Override

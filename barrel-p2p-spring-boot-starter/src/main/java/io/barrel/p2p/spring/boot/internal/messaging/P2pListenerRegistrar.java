@@ -9,7 +9,6 @@ import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import java.lang.reflect.Type;
@@ -108,11 +107,10 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
     }
 
     @Override
-    protected List<Registration> registrations() {
-        return listeners.stream()
-                .map(listener -> new Registration(
-                        listener.method().name(), () -> gossip.get().subscribe(listener.topic(), listener.method())))
-                .toList();
+    protected void registerAll() {
+        for (Listener listener : listeners) {
+            register(listener.method().name(), () -> gossip.get().subscribe(listener.topic(), listener.method()));
+        }
     }
 
     @Override

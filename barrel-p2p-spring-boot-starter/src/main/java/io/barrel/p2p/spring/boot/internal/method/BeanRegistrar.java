@@ -7,6 +7,7 @@ import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
@@ -55,8 +56,8 @@ public abstract class BeanRegistrar
      */
     protected abstract void scan(String bean, Class<?> type);
 
-    /** What the beans offer. */
-    protected abstract List<Registration> registrations();
+    /** Calls {@link #register} for everything that the beans offer, at each start. */
+    protected abstract void registerAll();
 
     /** Creates the same registrar for the beans of a child context. */
     protected abstract BeanRegistrar of(ConfigurableApplicationContext child);
@@ -92,28 +93,33 @@ public abstract class BeanRegistrar
     public void start() {
         running = true;
         try {
-            registrations().forEach(this::begin);
+            registerAll();
         } catch (RuntimeException e) {
             stop();
             throw e;
         }
     }
 
-    private void begin(Registration registration) {
+    /**
+     * Registers something that a bean offers, such as a handler or a service, until the stop.
+     *
+     * @param name its name in log lines
+     * @param registration throws {@link IllegalStateException} if its address or name is taken
+     */
+    protected final void register(String name, Supplier<Subscription> registration) {
         try {
-            subscriptions.add(registration.begin().get());
+            subscriptions.add(registration.get());
         } catch (IllegalStateException e) {
             if (!added) {
                 throw new InvalidMethodException(
-                        registration.name() + " cannot be called, because its address or name is taken: "
-                                + e.getMessage(),
+                        name + " cannot be called, because its address or name is taken: " + e.getMessage(),
                         "Remove one of the two, or give it another name. The other may be in a parent context.",
                         e);
             }
             IgnoredConfiguration.report(
                     beans,
-                    registration.name(),
-                    "@" + annotation.getSimpleName() + " has no effect on " + registration.name()
+                    name,
+                    "@" + annotation.getSimpleName() + " has no effect on " + name
                             + " of a child context: " + e.getMessage(),
                     "Remove one of the two, or give it another name.");
         }
