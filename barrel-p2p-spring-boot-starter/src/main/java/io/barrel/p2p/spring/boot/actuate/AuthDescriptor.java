@@ -27,9 +27,9 @@ record AuthDescriptor(
         int trustedPeers,
         Attempts attempts,
         Map<String, Long> failures,
-        Durations handshakeMillis,
+        AuthStatus.Durations handshakeMillis,
         Identity identity,
-        Certificate certificate)
+        AuthStatus.Certificate certificate)
         implements OperationResponseBody {
 
     static AuthDescriptor of(AuthStatus status) {
@@ -40,11 +40,11 @@ record AuthDescriptor(
                 NodeDescriptor.lowerCaseName(status.trustMode()),
                 NodeDescriptor.lowerCaseName(status.keySuccession()),
                 status.trustedPeers(),
-                new Attempts(Outcomes.of(status.incoming()), Outcomes.of(status.outgoing())),
+                new Attempts(status.incoming(), status.outgoing()),
                 failures,
-                Durations.of(status.handshakes()),
+                status.handshakes(),
                 Identity.of(status.identity()),
-                Certificate.of(status.certificate()));
+                status.certificate());
     }
 
     /**
@@ -53,34 +53,7 @@ record AuthDescriptor(
      * @param incoming the peer dialled
      * @param outgoing this node dialled
      */
-    public record Attempts(Outcomes incoming, Outcomes outgoing) {}
-
-    /**
-     * Handshakes by outcome.
-     *
-     * @param ok succeeded
-     * @param fail failed
-     */
-    public record Outcomes(long ok, long fail) {
-
-        private static Outcomes of(AuthStatus.Attempts attempts) {
-            return new Outcomes(attempts.ok(), attempts.fail());
-        }
-    }
-
-    /**
-     * Durations in milliseconds; 0 before the first handshake.
-     *
-     * @param p50 median
-     * @param p95 95th percentile
-     * @param max longest
-     */
-    public record Durations(double p50, double p95, double max) {
-
-        private static Durations of(AuthStatus.Durations durations) {
-            return new Durations(durations.p50(), durations.p95(), durations.max());
-        }
-    }
+    public record Attempts(AuthStatus.Attempts incoming, AuthStatus.Attempts outgoing) {}
 
     /**
      * An Ed25519 key.
@@ -94,20 +67,6 @@ record AuthDescriptor(
         private static Identity of(AuthStatus.Identity identity) {
             String raw = Base64.getEncoder().encodeToString(identity.publicKey().bytes());
             return new Identity(identity.publicKey().fingerprint(), raw, identity.createdAt());
-        }
-    }
-
-    /**
-     * A TLS certificate.
-     *
-     * @param fingerprint SHA-256 of its DER, lower-case hex
-     * @param notBefore start of validity
-     * @param notAfter end of validity
-     */
-    public record Certificate(String fingerprint, Instant notBefore, Instant notAfter) {
-
-        private static Certificate of(AuthStatus.Certificate certificate) {
-            return new Certificate(certificate.fingerprint(), certificate.notBefore(), certificate.notAfter());
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.core.io.InputStreamResource;
 
@@ -19,15 +18,5 @@ final class Download extends InputStreamResource implements OperationResponseBod
     @Override
     public long contentLength() {
         return bytes;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return this == other;
-    }
-
-    @Override
-    public int hashCode() {
-        return System.identityHashCode(this);
     }
 }
