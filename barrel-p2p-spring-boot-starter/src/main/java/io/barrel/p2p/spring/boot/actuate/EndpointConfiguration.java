@@ -52,14 +52,6 @@ public final class EndpointConfiguration {
     }
 
     @Bean
-    @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
-    NodeSummary p2pNodeSummary(
-            BarrelP2p node, EndpointOperations operations, ObjectProvider<EndpointAccessResolver> resolver) {
-        return new NodeSummary(node, operations, access(resolver.getIfAvailable()));
-    }
-
-    @Bean
     @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
     ProblemContributor p2pProblemContributor(BarrelP2p node, NodeReadiness readiness) {
         return new ProblemContributor(node, readiness);
@@ -79,8 +71,9 @@ public final class EndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
-    P2pEndpoint p2pEndpoint(NodeSummary summary) {
-        return new P2pEndpoint(summary);
+    P2pEndpoint p2pEndpoint(
+            BarrelP2p node, EndpointOperations operations, ObjectProvider<EndpointAccessResolver> resolver) {
+        return new P2pEndpoint(node, operations, access(resolver.getIfAvailable()));
     }
 
     @Bean
@@ -95,12 +88,12 @@ public final class EndpointConfiguration {
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
     P2pEndpointWebExtension p2pEndpointWebExtension(
-            NodeSummary summary,
+            P2pEndpoint endpoint,
             EndpointOperations operations,
             OperatorRoles operators,
             P2pConsole console,
             TargetNode target) {
-        return new P2pEndpointWebExtension(summary, operations, operators, console, target);
+        return new P2pEndpointWebExtension(endpoint, operations, operators, console, target);
     }
 
     @Bean

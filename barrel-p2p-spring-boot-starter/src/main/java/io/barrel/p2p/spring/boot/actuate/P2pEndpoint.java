@@ -1,7 +1,10 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.FailureDescriptor;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,6 +13,8 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
@@ -27,17 +32,35 @@ public class P2pEndpoint {
     /** The id, which by default is also the end of its path. */
     public static final EndpointId ID = EndpointId.of("p2p");
 
-    private final NodeSummary summary;
+    private final BarrelP2p node;
+    private final EndpointOperations operations;
+    private final Access access;
 
-    /** Creates an endpoint that returns the given summary. */
-    public P2pEndpoint(NodeSummary summary) {
-        this.summary = summary;
+    /** Creates the endpoint of a node; {@code access} is what its configuration allows. */
+    public P2pEndpoint(BarrelP2p node, EndpointOperations operations, Access access) {
+        this.node = node;
+        this.operations = operations;
+        this.access = access;
     }
 
     /** Returns the summary of the node; only its state while the node is stopped. */
     @ReadOperation
     public Map<String, Object> summary() {
-        return summary.summary();
+        return describe(access);
+    }
+
+    /** As {@link #summary}, but with the access of one caller. */
+    public Map<String, Object> summaryFor(OperatorRoles operators, SecurityContext caller) {
+        return describe(operators.access(access, caller));
+    }
+
+    private Map<String, Object> describe(Access allowed) {
+        Map<String, Object> summary = new LinkedHashMap<>();
+        summary.put("node", NodeDescriptor.of(node.node()));
+        node.failure().ifPresent(failure -> summary.put("failure", NodeFailureDescriptor.of(failure)));
+        summary.putAll(operations.summary());
+        summary.put("access", NodeDescriptor.lowerCaseName(allowed));
+        return OperationResponseBody.of(summary);
     }
 
     /** Its path over HTTP, or null. Looked up once, at the first request: filters are created before endpoints. */

@@ -28,7 +28,7 @@ import org.springframework.util.MimeType;
 @EndpointWebExtension(endpoint = P2pEndpoint.class)
 class P2pEndpointWebExtension {
 
-    private final NodeSummary summary;
+    private final P2pEndpoint endpoint;
     private final EndpointOperations operations;
     private final OperatorRoles operators;
     private final P2pConsole console;
@@ -39,12 +39,12 @@ class P2pEndpointWebExtension {
      * console is the page for browsers.
      */
     P2pEndpointWebExtension(
-            NodeSummary summary,
+            P2pEndpoint endpoint,
             EndpointOperations operations,
             OperatorRoles operators,
             P2pConsole console,
             TargetNode target) {
-        this.summary = summary;
+        this.endpoint = endpoint;
         this.operations = operations;
         this.operators = operators;
         this.console = console;
@@ -61,7 +61,7 @@ class P2pEndpointWebExtension {
     @ReadOperation
     public WebEndpointResponse<?> summary(SecurityContext caller, WebRequestArguments query) {
         return respond(query, () -> {
-            Map<String, Object> lines = new LinkedHashMap<>(summary.summary(operators, caller));
+            Map<String, Object> lines = new LinkedHashMap<>(endpoint.summaryFor(operators, caller));
             if (query.target() != null) {
                 lines.put(EndpointOperations.ON_NODE, target.name());
             }
