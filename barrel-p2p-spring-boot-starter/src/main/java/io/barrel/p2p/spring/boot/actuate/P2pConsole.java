@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -15,11 +15,12 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.MimeType;
 
 /**
- * Serves the console's page and the files that it loads: those listed here and no others. The page refers to them
- * relative to the endpoint's own path, so that it works with any base path and port. Any thread.
+ * Serves the console's page and the files that it loads. The page refers to them relative to the endpoint's own path,
+ * so that it works with any base path and port. Any thread.
  */
 @ImportRuntimeHints(P2pConsole.Hints.class)
 class P2pConsole {
@@ -29,51 +30,8 @@ class P2pConsole {
 
     static final String PAGE = "index.html";
 
-    /** The files that the browser loads. */
-    static final List<String> FILES = List.of(
-            "address.js",
-            "advice.js",
-            "cluster.js",
-            "console.css",
-            "console.js",
-            "dom.js",
-            "drawing.js",
-            "format.js",
-            "header.js",
-            "icon.svg",
-            "labels.js",
-            "layout.js",
-            "names.js",
-            "node.js",
-            "operation.js",
-            "pager.js",
-            "panel-authentication.js",
-            "panel-backups.js",
-            "panel-caches.js",
-            "panel-conflicts.js",
-            "panel-connections.js",
-            "panel-database.js",
-            "panel-events.js",
-            "panel-gossip.js",
-            "panel-jobs.js",
-            "panel-keys.js",
-            "panel-leaders.js",
-            "panel-maps.js",
-            "panel-members.js",
-            "panel-node.js",
-            "panel-overlay.js",
-            "panel-problems.js",
-            "panel-reminders.js",
-            "panel-replication.js",
-            "panel-services.js",
-            "panel-shards.js",
-            "panel-streams.js",
-            "poller.js",
-            "problems.js",
-            "runs.js",
-            "table.js",
-            "text.js",
-            "views.js");
+    /** The names of the files that the browser loads. None can lead out of their directory. */
+    private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(js|css|svg)");
 
     private static final MimeType HTML = text("html");
 
@@ -107,7 +65,7 @@ class P2pConsole {
 
     /** A file of the page; empty if there is none of that name. */
     public Optional<WebEndpointResponse<Object>> file(String name) {
-        if (!FILES.contains(name)) {
+        if (!FILE.matcher(name).matches() || !resource(name).exists()) {
             return Optional.empty();
         }
         return Optional.of(new WebEndpointResponse<>(resource(name), type(name)));
@@ -129,8 +87,7 @@ class P2pConsole {
 
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-            hints.resources().registerResource(resource(PAGE));
-            FILES.forEach(name -> hints.resources().registerResource(resource(name)));
+            hints.resources().registerPattern(ClassUtils.addResourcePathToPackagePath(P2pConsole.class, "console/*"));
         }
     }
 

@@ -93,8 +93,8 @@ abstract class ConsoleContract {
         assertThat(summary.body()).startsWith("{\"node\":{\"id\":\"orders@a\"");
     }
 
-    static Stream<String> files() {
-        return P2pConsole.FILES.stream();
+    static Stream<String> files() throws IOException {
+        return P2pConsoleTests.names().stream().filter(name -> !name.equals(P2pConsole.PAGE));
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,23 +17,14 @@ class P2pConsoleTests {
     private static final Pattern IMPORT = Pattern.compile("from \"\\./([^\"]+)\"");
 
     @Test
-    void everyFileIsServedAndNoOther() throws IOException {
-        List<String> served = new ArrayList<>(P2pConsole.FILES);
-        served.add(P2pConsole.PAGE);
-
-        assertThat(names()).containsExactlyInAnyOrderElementsOf(served);
-        assertThat(P2pConsole.FILES).isSorted();
-    }
-
-    @Test
     void everyModuleImportsWhatIsServedAndEveryPanelIsListed() throws IOException {
-        for (String name : P2pConsole.FILES) {
+        for (String name : names()) {
             if (name.endsWith(".js")) {
-                assertThat(imports(name)).isSubsetOf(P2pConsole.FILES);
+                assertThat(imports(name)).isSubsetOf(names());
             }
         }
         assertThat(imports("views.js"))
-                .containsExactlyElementsOf(P2pConsole.FILES.stream()
+                .containsExactlyElementsOf(names().stream()
                         .filter(name -> name.startsWith("panel-"))
                         .toList());
     }
@@ -58,9 +48,9 @@ class P2pConsoleTests {
         }
     }
 
-    private static List<String> names() throws IOException {
+    static List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(FILES)) {
-            return files.map(file -> file.getFileName().toString()).toList();
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
     }
 
