@@ -12,15 +12,12 @@ import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,14 +81,12 @@ final class TopologyCollector {
                 .sorted()
                 .toList();
         List<NodeId> queried = alive.subList(0, Math.min(alive.size(), OverlayDescriptor.LIMIT));
-        Map<NodeId, CompletableFuture<Response>> responses = request(queried, deadline);
-        await(responses, deadline);
+        Map<NodeId, Response> responses = request(queried, deadline);
 
         List<OverlayDescriptor.Node> nodes = new ArrayList<>();
         List<OverlayDescriptor.Unanswered> unanswered = new ArrayList<>();
         for (NodeId member : queried) {
-            CompletableFuture<Response> response = responses.get(member);
-            Response outcome = response == null ? Response.LATE : response.getNow(Response.LATE);
+            Response outcome = responses.getOrDefault(member, Response.LATE);
             List<Neighbour> neighbours = outcome.neighbours();
             if (neighbours == null) {
                 unanswered.add(new OverlayDescriptor.Unanswered(member.value(), outcome.reason()));
@@ -102,36 +97,24 @@ final class TopologyCollector {
         return new OverlayDescriptor(at, nodes, unanswered, alive.size());
     }
 
-    /** A member that is missing in the result was not queried, for lack of time. */
-    private Map<NodeId, CompletableFuture<Response>> request(List<NodeId> members, long deadline)
-            throws InterruptedException {
-        Map<NodeId, CompletableFuture<Response>> responses = new LinkedHashMap<>();
+    /** A member that is missing in the result has not responded in time, or was not queried for lack of time. */
+    private Map<NodeId, Response> request(List<NodeId> members, long deadline) throws InterruptedException {
+        Map<NodeId, Response> responses = new ConcurrentHashMap<>();
         Semaphore free = new Semaphore(MAX_CONCURRENCY);
         for (NodeId member : members) {
             if (!free.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 break;
             }
             Duration left = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
-            responses.put(
-                    member,
-                    node.neighbours(member, left)
-                            .toCompletableFuture()
-                            .handle(Response::of)
-                            .whenComplete((response, failure) -> free.release()));
+            node.neighbours(member, left).whenComplete((neighbours, failure) -> {
+                responses.put(member, new Response(neighbours, failure == null ? "" : Response.reasonCode(failure)));
+                free.release();
+            });
+        }
+        if (!free.tryAcquire(MAX_CONCURRENCY, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            logger.atDebug().log("Not every member reported its neighbours within {}", timeout);
         }
         return responses;
-    }
-
-    private static void await(Map<NodeId, CompletableFuture<Response>> responses, long deadline)
-            throws InterruptedException {
-        try {
-            CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
-                    .get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            logger.atDebug().log("Not every member reported its neighbours within {}", TIMEOUT);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("an answer is never a failure", e);
-        }
     }
 
     /**
@@ -143,10 +126,6 @@ final class TopologyCollector {
     private record Response(@Nullable List<Neighbour> neighbours, String reason) {
 
         static final Response LATE = new Response(null, MessagingFailure.TIMEOUT.word());
-
-        static Response of(@Nullable List<Neighbour> neighbours, @Nullable Throwable failure) {
-            return new Response(neighbours, failure == null ? "" : reasonCode(failure));
-        }
 
         private static String reasonCode(Throwable failure) {
             Throwable cause =
