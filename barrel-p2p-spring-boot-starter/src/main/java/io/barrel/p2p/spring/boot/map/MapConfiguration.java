@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.map;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.client.map.MapsClient;
 import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMaps;
@@ -13,6 +14,7 @@ import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.map.MapProperties.Declared;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -60,10 +62,15 @@ public final class MapConfiguration {
         return options;
     }
 
+    /** Lets values into the log for as long as an application with {@code show-values} runs. */
     @Bean
     @Lazy(false)
-    RedactionSwitch p2pShownValues(MapProperties properties) {
-        return new RedactionSwitch(properties.showValues());
+    DisposableBean p2pShownValues(MapProperties properties) {
+        if (!properties.showValues()) {
+            return () -> {};
+        }
+        Redaction.showValues();
+        return Redaction::hideValues;
     }
 
     @Bean

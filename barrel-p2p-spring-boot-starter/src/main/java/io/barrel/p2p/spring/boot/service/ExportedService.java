@@ -26,7 +26,6 @@ record ExportedService(
         Map<String, String> metadata,
         String text,
         Map<Signature, Method> methods,
-        JsonCalls calls,
         boolean isOrdered)
         implements MessageHandler {
 
@@ -37,7 +36,7 @@ record ExportedService(
         JsonCalls.Call call;
         Method method;
         try {
-            call = calls.read(message.payload());
+            call = CallEnvelope.read(message.payload());
             method = find(call.signature());
         } catch (PayloadException e) {
             return responder.refuse(message, bean, e);

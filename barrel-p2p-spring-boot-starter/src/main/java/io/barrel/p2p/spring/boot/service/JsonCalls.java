@@ -41,11 +41,6 @@ final class JsonCalls {
         return CallEnvelope.write(new Call(method.method().getName(), written));
     }
 
-    /** Reads a call. Its arguments are only read when their types are known. */
-    Call read(ByteBuffer payload) throws PayloadException {
-        return CallEnvelope.read(payload);
-    }
-
     /** Reads an argument as the given type. */
     @Nullable
     Object argument(Call call, int index, Type type) throws PayloadException {

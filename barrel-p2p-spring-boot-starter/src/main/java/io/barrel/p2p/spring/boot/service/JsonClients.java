@@ -75,7 +75,7 @@ final class JsonClients implements P2pClients {
         contract.methods().values().forEach(method -> requireStage(owner, method));
         JsonCalls calls = Objects.requireNonNull(UniqueBean.neededBy(owner, this.calls));
         ServiceClient client =
-                new ServiceClient(type.getSimpleName(), service, contract.methods(), calls, request, services::cast);
+                new ServiceClient(type.getSimpleName(), service, contract.methods(), calls, request, services);
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},

@@ -123,7 +123,6 @@ final class P2pServiceRegistrar extends BeanRegistrar {
                 metadata,
                 contract.text(),
                 methods,
-                calls,
                 annotation.ordered());
         ExportedService other = services.putIfAbsent(name, service);
         if (other != null) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -22,7 +23,7 @@ final class ServiceClient implements InvocationHandler {
     private final Map<Signature, ServiceMethod> methods;
     private final JsonCalls calls;
     private final Request request;
-    private final Cast cast;
+    private final ServiceRegistry registry;
 
     /**
      * Creates a client.
@@ -37,13 +38,13 @@ final class ServiceClient implements InvocationHandler {
             Map<Signature, ServiceMethod> methods,
             JsonCalls calls,
             Request request,
-            Cast cast) {
+            ServiceRegistry registry) {
         this.type = type;
         this.service = service;
         this.methods = methods;
         this.calls = calls;
         this.request = request;
-        this.cast = cast;
+        this.registry = registry;
     }
 
     @Override
@@ -59,7 +60,7 @@ final class ServiceClient implements InvocationHandler {
         ByteBuffer payload = calls.call(called, arguments);
         if (method.getReturnType() == void.class) {
             // The node reports a failure.
-            cast.send(service, payload);
+            registry.cast(service, payload);
             return null;
         }
         CompletionStage<ByteBuffer> reply = request.send(payload, called.idempotent());
@@ -101,12 +102,5 @@ final class ServiceClient implements InvocationHandler {
     interface Request {
 
         CompletionStage<ByteBuffer> send(ByteBuffer payload, boolean idempotent);
-    }
-
-    /** Sends a message without a reply. */
-    @FunctionalInterface
-    interface Cast {
-
-        CompletionStage<Void> send(String service, ByteBuffer payload);
     }
 }

@@ -46,15 +46,6 @@ public final class WebInstances {
      * Creates a view of a registry.
      *
      * @param registry resolved at each look-up
-     */
-    public WebInstances(Supplier<ServiceRegistry> registry) {
-        this(registry, node -> false);
-    }
-
-    /**
-     * Creates a view of a registry.
-     *
-     * @param registry resolved at each look-up
      * @param avoided members whose endpoints are left out if there are others
      */
     public WebInstances(Supplier<ServiceRegistry> registry, Predicate<NodeId> avoided) {

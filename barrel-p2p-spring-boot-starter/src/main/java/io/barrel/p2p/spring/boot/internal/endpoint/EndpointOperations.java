@@ -187,7 +187,7 @@ public final class EndpointOperations {
         if (operation == null) {
             throw unknown(type, section, entry);
         }
-        return operation.work().apply(new OperationCall(Objects.requireNonNullElse(entry, ""), parameters));
+        return operation.work().apply(new OperationCall(Objects.requireNonNullElse(entry, ""), parameters, true));
     }
 
     private P2pOperationException unknown(OperationType type, String section, @Nullable String entry) {

@@ -14,10 +14,6 @@ public final class OperationCall {
     private final Map<String, ?> parameters;
     private final boolean overHttp;
 
-    public OperationCall(String entry, Map<String, ?> parameters) {
-        this(entry, parameters, true);
-    }
-
     public OperationCall(String entry, Map<String, ?> parameters, boolean overHttp) {
         this.overHttp = overHttp;
         this.entry = entry;
