@@ -18,21 +18,27 @@ final class CoreVersionCheck implements ApplicationContextInitializer<Configurab
 
     static final Resource STARTER_VERSION = new ClassPathResource("version.properties", CoreVersionCheck.class);
 
+    private static final String REMEDY = "Use one release of all Barrel P2P modules: import barrel-p2p-bom, and remove"
+            + " their versions from your build. If you build them from source, install them together.";
+
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        check(Version.current());
+        try {
+            check(Version.current());
+        } catch (NoClassDefFoundError e) {
+            // Releases 1 and 2 have Version elsewhere, and no fitting kind of NodeStartException.
+            throw new IllegalStateException(mismatch("of release 1 or 2") + " " + REMEDY, e);
+        }
     }
 
     static void check(String core) {
-        String starter = starterVersion();
-        if (!starter.equals(core)) {
-            throw new NodeStartException(
-                    NodeStartException.Kind.INCOMPATIBLE_LIBRARY,
-                    "barrel-p2p-spring-boot-starter " + starter + " cannot run with barrel-p2p-core " + core + ".",
-                    "Use one release of all Barrel P2P modules: import barrel-p2p-bom, and remove their versions from"
-                            + " your build. If you build them from source, install them together.",
-                    null);
+        if (!starterVersion().equals(core)) {
+            throw new NodeStartException(NodeStartException.Kind.INCOMPATIBLE_LIBRARY, mismatch(core), REMEDY, null);
         }
+    }
+
+    private static String mismatch(String core) {
+        return "barrel-p2p-spring-boot-starter " + starterVersion() + " cannot run with barrel-p2p-core " + core + ".";
     }
 
     private static String starterVersion() {
