@@ -123,7 +123,7 @@ final class RunningLocks implements LockContext {
     @Override
     public void send(NodeId to, LockRequest request, Consumer<LockReply> reply) {
         if (to.equals(self())) {
-            post(lockMachine -> lockMachine.onRequest(to, request, callback -> post(later -> reply.accept(callback))));
+            post(lockMachine -> lockMachine.onRequest(to, request, response -> post(later -> reply.accept(response))));
             return;
         }
         Map<String, String> context = Map.of(
@@ -133,7 +133,7 @@ final class RunningLocks implements LockContext {
                 .thenApply(LockCodec::reply);
         thenOnLoop(
                 replied,
-                (callback, failure) -> reply.accept(failure == null ? callback : replyForFailure(to, failure)));
+                (response, failure) -> reply.accept(failure == null ? response : replyForFailure(to, failure)));
     }
 
     private static LockReply replyForFailure(NodeId from, Throwable failure) {
@@ -236,8 +236,8 @@ final class RunningLocks implements LockContext {
     public boolean isPresent(NodeId member) {
         return services.roster()
                 .member(member)
-                .filter(lockMachine ->
-                        lockMachine.status() == MemberStatus.ALIVE || lockMachine.status() == MemberStatus.SUSPECT)
+                .filter(member ->
+                        member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
                 .isPresent();
     }
 

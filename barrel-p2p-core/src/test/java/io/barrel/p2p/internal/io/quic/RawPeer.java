@@ -6,7 +6,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.incubator.codec.quic.QuicChannel;
@@ -68,8 +70,10 @@ final class RawPeer implements AutoCloseable {
         return new PeerAddress("127.0.0.1", ((InetSocketAddress) channel.localAddress()).getPort());
     }
 
+    /** Receives datagrams of any size, so that lost path MTU probes do not occupy the congestion window of a node. */
+    @SuppressWarnings("deprecation") // as in UdpSocket
     private Bootstrap udp(ChannelHandler codec) {
-        return new Bootstrap().group(group).channel(NioDatagramChannel.class).handler(codec);
+        return new Bootstrap().group(group).channel(NioDatagramChannel.class).option(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(65_535)).handler(codec);
     }
 
     @SuppressWarnings("deprecation") // as in UdpSocket

@@ -90,7 +90,8 @@ class StreamAttackTests {
         HostileMember member = fixture.member("mallory-opens");
         double before = fixture.count("streams.preamble.dropped");
         long opened = 0;
-        while (!member.connection.isClosed()) {
+        // Judged at the node: its CONNECTION_CLOSE is not sent if the resets fill the congestion window.
+        while (fixture.isLinked(member.name)) {
             // A stream beyond QUIC's limit fails at this end, so the node would never count it.
             long batch = Math.min(BATCH, member.connection.allowedStreams());
             for (int i = 0; i < batch; i++) {
@@ -99,10 +100,9 @@ class StreamAttackTests {
             opened += batch;
             double expected = before + opened;
             eventually()
-                    .until(() -> member.connection.isClosed() || (fixture.count("streams.preamble.dropped") >= expected && member.connection.allowedStreams() > 0));
+                    .until(() -> !fixture.isLinked(member.name) || (fixture.count("streams.preamble.dropped") >= expected && member.connection.allowedStreams() > 0));
         }
 
-        member.awaitDisconnect(CloseReason.PROTOCOL_ERROR);
         assertThat(fixture.count("streams.preamble.dropped") - before).isBetween(257.0, 257.0 + BATCH);
         fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
