@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Full nodes under virtual time: what they acknowledge has its effect, on whichever node and at whatever moment. */
@@ -30,18 +30,15 @@ class AcknowledgedChangesTests {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Reminder TOMORROW = Reminder.in(Duration.ofDays(1));
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.builder(2).seed(1).inMemory();
+
     private final TestNode one = cluster.node(0);
     private final TestNode two = cluster.node(1);
 
     AcknowledgedChangesTests() {
         awaitSynchronized(one);
         awaitSynchronized(two);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private static ReplicatedMap<String, String> map(TestNode node) {

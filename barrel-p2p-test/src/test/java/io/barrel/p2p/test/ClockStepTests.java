@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,14 +29,11 @@ class ClockStepTests {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Reminder NEXT_MONTH = Reminder.in(Duration.ofDays(30));
 
+    @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(1, Duration.ofDays(10));
+
     private final InMemoryCluster nodes = cluster.nodes;
     private final List<String> fired = new ArrayList<>();
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     /** Starts nodes that have data, and returns the last. */
     private TestNode start(int count, boolean database) {

@@ -11,7 +11,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,12 +22,8 @@ class DefinitionChangeTests {
 
     private static final Reminder EACH_MINUTE = Reminder.every(Duration.ofMinutes(1));
 
+    @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(2);
-
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
 
     private void have(int node, long seconds, Missed missed, Duration takes) {
         nodes.at(node)

@@ -19,7 +19,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Elections with a lease. After each step of time, at most one leadership is held, and the arbiter agrees. */
@@ -30,13 +30,10 @@ class ExclusiveElectionTests {
             CandidacyOptions.builder().guarantee(Guarantee.EXCLUSIVE).build();
     private static final Duration SECOND = Duration.ofSeconds(1);
 
+    @AutoClose
     private final ExclusiveCluster cluster = new ExclusiveCluster(3, 1);
-    private final LeaderRecord leaders = new LeaderRecord(cluster, ROLLUP);
 
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
+    private final LeaderRecord leaders = new LeaderRecord(cluster, ROLLUP);
 
     private TestNode elect() {
         cluster.nodes.nodes().forEach(leaders::campaign);

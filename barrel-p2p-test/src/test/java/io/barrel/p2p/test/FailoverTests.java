@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +30,7 @@ class FailoverTests {
     private final Map<TestNode, Candidacy> candidacies = new LinkedHashMap<>();
 
     @SuppressWarnings("NullAway.Init") // each test starts one
+    @AutoClose
     private InMemoryCluster cluster;
 
     private void start(int size, long seed) {
@@ -37,11 +38,6 @@ class FailoverTests {
         cluster.memoryNetwork().enableIcmp(true);
         cluster.awaitConnected();
         cluster.advance(Duration.ofSeconds(5));
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private TestNode elect(CandidacyOptions options) {

@@ -8,7 +8,7 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,13 +18,10 @@ class ForeignClusterTests {
 
     private static final Duration WHILE = Duration.ofSeconds(40);
 
+    @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(Long.getLong("sim.seed", 1), Duration.ofDays(10));
-    private final InMemoryCluster nodes = cluster.nodes;
 
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
+    private final InMemoryCluster nodes = cluster.nodes;
 
     private static List<String> saved(TestNode node) {
         return DatabaseCluster.setAside(node).stream()

@@ -11,7 +11,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,13 +21,10 @@ class HangingRunTests {
 
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
+    @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(2);
-    private boolean hangs = true;
 
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
+    private boolean hangs = true;
 
     /** Both nodes have a job or a reminder of every 2 s. Returns its first run. */
     private Run begin(boolean asJob, JobOptions options, Job job) {

@@ -16,7 +16,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What operators can do with a job, from a node that does not have it. */
@@ -26,12 +26,8 @@ class JobOperationTests {
     private static final JobOptions ALL =
             JobOptions.builder().missed(Missed.ALL).build();
 
+    @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(3);
-
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
 
     private void have(long seconds, Job job) {
         for (int node = 0; node < OPERATOR; node++) {

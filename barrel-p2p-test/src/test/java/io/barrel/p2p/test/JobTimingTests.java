@@ -10,7 +10,7 @@ import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,12 +20,8 @@ class JobTimingTests {
 
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
 
+    @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(2);
-
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
 
     private void have(int node) {
         nodes.at(node)

@@ -8,7 +8,7 @@ import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,14 +19,11 @@ class LateReturnTests {
     private static final Duration RETENTION = Duration.ofMinutes(5);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
+    @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(Long.getLong("sim.seed", 1), RETENTION);
+
     private final InMemoryCluster nodes = cluster.nodes;
     private final List<String> fired = new ArrayList<>();
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     private TestNode add(boolean database) {
         TestNode node = cluster.ready(database);

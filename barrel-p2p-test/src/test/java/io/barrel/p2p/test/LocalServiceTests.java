@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,9 @@ class LocalServiceTests {
     private static final String SERVICE = "shop";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.inMemory(2);
+
     private final TestNode own = cluster.node(0);
     private final TestNode other = cluster.node(1);
     private final List<String> handled = new CopyOnWriteArrayList<>();
@@ -38,11 +40,6 @@ class LocalServiceTests {
     void connect() {
         cluster.awaitConnected();
         cluster.advance(TIMEOUT);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,14 +20,11 @@ class LossyReturnTests {
     private static final int ADDRESSES = 64;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    @AutoClose
     private final QuicCluster cluster = TestCluster.builder(2).quic();
+
     private final TestNode sender = cluster.node(0);
     private final TestNode receiver = cluster.node(1);
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     /** A lost flow-control credit must not make QUIC pause. */
     @Test

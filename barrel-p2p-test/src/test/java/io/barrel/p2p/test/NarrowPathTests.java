@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,9 +30,11 @@ class NarrowPathTests {
     /** A path that QUIC cannot use, though keep-alives pass. */
     private static final int USELESS = 900;
 
+    @AutoClose
     private final QuicCluster cluster = TestCluster.builder(2)
             .configure((node, index) -> node.link(new LinkConfig(Duration.ofSeconds(3), null, Duration.ofSeconds(30))))
             .quic();
+
     private final TestNode a = cluster.node(0);
     private final TestNode b = cluster.node(1);
 
@@ -45,11 +47,6 @@ class NarrowPathTests {
         }
         cluster.awaitConnected();
         cluster.await(() -> cluster.nodes().stream().allMatch(NarrowPathTests::isSettled), TIMEOUT);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,13 +23,10 @@ class RunFailoverTests {
         throw new IllegalStateException("an old version");
     };
 
+    @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(3);
-    private final List<String> done = new ArrayList<>();
 
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
+    private final List<String> done = new ArrayList<>();
 
     private void have(int node, boolean asJob, Job job) {
         if (asJob) {

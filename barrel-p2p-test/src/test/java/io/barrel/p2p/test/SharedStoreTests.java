@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +36,11 @@ class SharedStoreTests {
     /** Tombstones are dropped by then: they are held for their retention after a start. */
     private static final Duration BEYOND_RETENTION = Duration.ofMinutes(14);
 
+    @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(1, RETENTION);
+
     private final MemoryDatabase database = cluster.database;
     private final TestNode first = cluster.roll(true).get(0);
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     /** Kills all nodes, and returns one that has only what the database has. */
     private TestNode afterScaleToZero() {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,15 +30,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Data directories beside a database that is restored, replaced or emptied, on whole nodes under virtual time. */
 class StoreIdentityTests {
 
+    @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(1, Duration.ofDays(10));
+
     private final MemoryDatabase database = cluster.database;
     private final Runnable empty = database.backup();
     private final TestNode first = cluster.roll(true).get(0);
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     private void put(TestNode node, String key, String value) {
         cluster.acknowledge(map(node).put(key, value));

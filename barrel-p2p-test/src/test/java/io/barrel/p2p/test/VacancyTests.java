@@ -6,18 +6,14 @@ import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Election;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** For how long an election has had no leader, which decides whether the endpoint reports a problem. */
 class VacancyTests {
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.builder(3).seed(1).inMemory();
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
 
     private static List<Duration> vacancies(TestNode node) {
         return node.p2p().leaders().elections().stream().map(Election::vacancy).toList();

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Full nodes, with keys, pins and files, whose clocks were wrong for a while. */
@@ -21,18 +21,15 @@ class WrongClockTests {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration YEAR = Duration.ofDays(365);
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.builder(3).seed(11).inMemory();
+
     private final TestNode a = cluster.node(0);
     private final TestNode b = cluster.node(1);
     private final TestNode c = cluster.node(2);
 
     WrongClockTests() {
         cluster.awaitConnected();
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private void restart(TestNode node, Duration ahead) {

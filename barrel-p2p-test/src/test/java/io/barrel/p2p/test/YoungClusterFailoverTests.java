@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +31,7 @@ class YoungClusterFailoverTests {
     private final Map<TestNode, Candidacy> candidacies = new LinkedHashMap<>();
 
     @SuppressWarnings("NullAway.Init") // each test starts one
+    @AutoClose
     private InMemoryCluster cluster;
 
     private void start(int size) {
@@ -39,11 +40,6 @@ class YoungClusterFailoverTests {
         cluster.latency(Duration.ofMillis(1), Duration.ofMillis(20));
         cluster.nodes().forEach(this::campaign);
         awaitLeaderKnown();
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private void campaign(TestNode node) {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -26,17 +26,13 @@ class ClusterIT {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private Nodes nodes;
 
     @BeforeEach
     void prepare(TestInfo test) {
         nodes = new Nodes(
                 directory, "ClusterIT-" + test.getTestMethod().orElseThrow().getName());
-    }
-
-    @AfterEach
-    void end() {
-        nodes.close();
     }
 
     @Test

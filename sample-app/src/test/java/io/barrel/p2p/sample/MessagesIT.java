@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,9 @@ class MessagesIT {
     @TempDir
     private static Path directory;
 
+    @AutoClose
     private static Nodes nodes;
+
     private static List<NodeProcess> three;
 
     @BeforeAll
@@ -32,11 +34,6 @@ class MessagesIT {
                 nodes.startOnAnyPort(Nodes.STEADY),
                 nodes.startOnAnyPort(Nodes.STEADY));
         Nodes.awaitMesh(three);
-    }
-
-    @AfterAll
-    static void end() {
-        nodes.close();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,9 @@ class OperationsIT {
     @TempDir
     private static Path directory;
 
+    @AutoClose
     private static Nodes nodes;
+
     private static NodeProcess readOnly;
     private static NodeProcess unrestricted;
 
@@ -34,11 +36,6 @@ class OperationsIT {
         readOnly = nodes.startOnAnyPort(Nodes.PATIENT);
         unrestricted = nodes.startOnAnyPort(Nodes.PATIENT, "--management.endpoint.p2p.access=unrestricted");
         Nodes.awaitMesh(List.of(readOnly, unrestricted));
-    }
-
-    @AfterAll
-    static void end() {
-        nodes.close();
     }
 
     @Test

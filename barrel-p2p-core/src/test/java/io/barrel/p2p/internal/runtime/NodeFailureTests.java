@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,12 +44,8 @@ class NodeFailureTests extends LocalNodesTest {
     private final LinkageError missing = new NoClassDefFoundError("com/example/Gone");
 
     @SuppressWarnings("NullAway.Init")
+    @AutoClose
     private BarrelP2p node;
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"loop", "jobs", "events", "disk", "discovery"})

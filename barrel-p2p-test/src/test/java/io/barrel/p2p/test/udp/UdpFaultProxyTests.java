@@ -7,21 +7,19 @@ import static org.awaitility.Awaitility.await;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class UdpFaultProxyTests {
 
+    @AutoClose
     private final TestUdpSocket target = new TestUdpSocket();
-    private final TestUdpSocket client = new TestUdpSocket();
-    private final UdpFaultProxy proxy = UdpFaultProxy.to(target.address());
 
-    @AfterEach
-    void close() {
-        proxy.close();
-        client.close();
-        target.close();
-    }
+    @AutoClose
+    private final TestUdpSocket client = new TestUdpSocket();
+
+    @AutoClose
+    private final UdpFaultProxy proxy = UdpFaultProxy.to(target.address());
 
     @Test
     void proxyWithoutFaultsCarriesBothWaysInOrder() {

@@ -23,22 +23,19 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class DiscoveryChainTests {
 
     private static final Peer SELF = new Peer(NodeId.of("a@h"), new PeerAddress("h", 1));
 
+    @AutoClose
     private final LogCapture log = new LogCapture("io.barrel.p2p.discovery.DiscoveryChain");
+
     private final Scripted first = new Scripted("first");
     private final Scripted second = new Scripted("second");
     private final DiscoveryChain chain = new DiscoveryChain(List.of(first, second));
-
-    @AfterEach
-    void closeLog() {
-        log.close();
-    }
 
     @Test
     void contactsOfAllBackendsComeInOrderEachOnce() {

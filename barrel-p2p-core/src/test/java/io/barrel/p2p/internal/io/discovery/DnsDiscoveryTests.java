@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,17 +26,14 @@ class DnsDiscoveryTests {
 
     private static final String SERVICE = "_p2p._udp.orders.example";
 
+    @AutoClose
     private final DnsTestServer server;
+
+    @AutoClose
     private final LogCapture log = new LogCapture("io.barrel.p2p.discovery.ContactResolver");
 
     DnsDiscoveryTests() throws SocketException {
         server = new DnsTestServer();
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
-        log.close();
     }
 
     @Test

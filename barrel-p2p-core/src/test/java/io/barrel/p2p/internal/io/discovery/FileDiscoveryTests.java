@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,12 +43,8 @@ class FileDiscoveryTests {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private final LogCapture log = new LogCapture(FileDiscovery.class);
-
-    @AfterEach
-    void closeLog() {
-        log.close();
-    }
 
     @Test
     void nodesOnOneDirectoryFindEachOtherAndNotThemselves() throws IOException {

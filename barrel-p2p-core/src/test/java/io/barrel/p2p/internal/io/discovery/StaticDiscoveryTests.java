@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,14 +28,11 @@ class StaticDiscoveryTests {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private final LogCapture log = new LogCapture(StaticDiscovery.class);
-    private final LogCapture resolverLog = new LogCapture("io.barrel.p2p.discovery.ContactResolver");
 
-    @AfterEach
-    void closeLogs() {
-        log.close();
-        resolverLog.close();
-    }
+    @AutoClose
+    private final LogCapture resolverLog = new LogCapture("io.barrel.p2p.discovery.ContactResolver");
 
     @Test
     void listComesBackInItsOrder() throws IOException {

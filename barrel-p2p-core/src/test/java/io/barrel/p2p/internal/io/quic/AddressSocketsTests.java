@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Linux has all of 127.0.0.0/8, so that addresses can come and go without touching an interface. */
@@ -36,14 +36,12 @@ class AddressSocketsTests {
     private static final int FEW_MILLIS = 50;
 
     private volatile Set<InetAddress> host = Set.of(loopback(1));
+
+    @AutoClose
     private UdpSocket udp = bind("0.0.0.0");
+
     private volatile InetSocketAddress lastSender = udp.address();
     private AddressSockets sockets = new AddressSockets(udp, true, () -> CompletableFuture.completedFuture(host));
-
-    @AfterEach
-    void close() {
-        udp.close();
-    }
 
     @Test
     void addressThatComesLaterAnswersAsSoonAsItIsDialled() throws IOException {

@@ -16,21 +16,18 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another certificate for connections that begin, while others go on. */
 class CertificateTests {
 
+    @AutoClose
     private final TransportTestNode a = TransportTestNode.start("a");
-    private final TransportTestNode b = TransportTestNode.start("b");
 
-    @AfterEach
-    void stop() {
-        a.close();
-        b.close();
-    }
+    @AutoClose
+    private final TransportTestNode b = TransportTestNode.start("b");
 
     /** What a node was shown by its peers, in the order of their connections. */
     private static List<byte[]> presentedTo(TransportTestNode node) {

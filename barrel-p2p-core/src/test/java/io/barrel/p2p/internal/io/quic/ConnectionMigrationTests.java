@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A link goes on from another port of the node that dialled it. */
@@ -35,16 +35,13 @@ class ConnectionMigrationTests {
     private static final int FRAMES = 100;
     private static final int BYTES = 5_000;
 
+    @AutoClose
     private final TransportTestNode a =
             TransportTestNode.named("a").idleTimeout(IDLE).start();
+
+    @AutoClose
     private final TransportTestNode b =
             TransportTestNode.named("b").idleTimeout(IDLE).start();
-
-    @AfterEach
-    void close() {
-        a.close();
-        b.close();
-    }
 
     /** Why a link did not move; empty if it did. */
     private static final class Outcome implements Consumer<@Nullable MigrationException> {

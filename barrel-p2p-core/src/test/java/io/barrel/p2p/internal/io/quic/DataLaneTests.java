@@ -18,22 +18,20 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The data streams beside the control stream. */
 @SuppressWarnings("FutureReturnValueIgnored")
 class DataLaneTests {
 
+    @AutoClose
     private final TransportTestNode a = TransportTestNode.start("a");
-    private final TransportTestNode b = TransportTestNode.start("b");
-    private final Link link = a.link(b);
 
-    @AfterEach
-    void close() {
-        a.close();
-        b.close();
-    }
+    @AutoClose
+    private final TransportTestNode b = TransportTestNode.start("b");
+
+    private final Link link = a.link(b);
 
     private static Frame numbered(int number, int size) {
         return new Frame(

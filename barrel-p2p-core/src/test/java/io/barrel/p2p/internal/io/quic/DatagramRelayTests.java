@@ -12,7 +12,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are dialled over a relay of the application. */
@@ -23,12 +23,8 @@ class DatagramRelayTests {
     /** Nobody is there. */
     private static final PeerAddress ADVERTISED = new PeerAddress("nowhere.test", 9);
 
+    @AutoClose
     private final TransportTestNode b = TransportTestNode.start("b");
-
-    @AfterEach
-    void close() {
-        b.close();
-    }
 
     private static TransportTestNode dialler(DatagramRelay relay) {
         return TransportTestNode.named("a").relay(relay).start();

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,17 +42,14 @@ class HandshakeAbuseTests {
     @TempDir
     Path base;
 
+    @AutoClose
     private AttackFixture fixture;
+
     private int attackers;
 
     @BeforeEach
     void open() {
         fixture = new AttackFixture(base);
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
     }
 
     @ParameterizedTest

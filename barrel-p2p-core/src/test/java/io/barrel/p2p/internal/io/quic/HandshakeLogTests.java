@@ -10,21 +10,19 @@ import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class HandshakeLogTests {
 
     private final ManualLoop loop = new ManualLoop();
     private final HandshakeLog log = new HandshakeLog(loop);
+
+    @AutoClose
     private final LogLines lines = LogLines.of("io.barrel.p2p.transport.quic.HandshakeLog");
+
     /** Each failure is of another peer. */
     private int peers;
-
-    @AfterEach
-    void close() {
-        lines.close();
-    }
 
     @Test
     void warningNamesPeerAddressAndReason() {

@@ -12,7 +12,7 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The path statistics that the codec reports for a link. */
@@ -20,14 +20,11 @@ class PathStatsReaderTests {
 
     private static final int BYTES = 500_000;
 
+    @AutoClose
     private final TransportTestNode a = TransportTestNode.start("a");
-    private final TransportTestNode b = TransportTestNode.start("b");
 
-    @AfterEach
-    void close() {
-        a.close();
-        b.close();
-    }
+    @AutoClose
+    private final TransportTestNode b = TransportTestNode.start("b");
 
     private static PeerPath path(TransportTestNode node, Link link) {
         return node.onLoop(link::path).orElseThrow();

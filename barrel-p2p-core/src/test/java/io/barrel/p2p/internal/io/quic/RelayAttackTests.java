@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,16 +33,12 @@ class RelayAttackTests {
     @TempDir
     Path base;
 
+    @AutoClose
     private AttackFixture fixture;
 
     @BeforeEach
     void open() {
         fixture = new AttackFixture(base);
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
     }
 
     @Test

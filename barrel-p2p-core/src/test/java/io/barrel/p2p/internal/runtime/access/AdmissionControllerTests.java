@@ -25,7 +25,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What the policies' answers, failures and silence come to; time is moved by hand. */
@@ -42,15 +42,13 @@ class AdmissionControllerTests {
 
     private final ManualLoop loop = new ManualLoop();
     private final Problems problems = new Problems(() -> 0);
+
+    @AutoClose("shutdownNow")
     private final ThreadPoolExecutor executor =
             new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1));
+
     private final List<Optional<AuthFailure>> results = new CopyOnWriteArrayList<>();
     private final CountDownLatch never = new CountDownLatch(1);
-
-    @AfterEach
-    void stop() {
-        executor.shutdownNow();
-    }
 
     @Test
     void withoutPoliciesEverybodyIsAdmittedAtOnceAndNoThreadIsStarted() {

@@ -14,7 +14,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.LogCapture;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RefusalReporterTests {
@@ -22,15 +22,12 @@ class RefusalReporterTests {
     private static final NodeId A = NodeId.of("a@h");
     private static final NodeId FAR = NodeId.of("far@h");
 
+    @AutoClose
     private final LogCapture log = new LogCapture("io.barrel.p2p.access.Refusals");
+
     private final List<Frame> sent = new ArrayList<>();
     private final RefusalReporter refusals = new RefusalReporter(
             new NodeStatistics(), new Problems(() -> 0), A::equals, (peer, frame) -> sent.add(frame));
-
-    @AfterEach
-    void closeLog() {
-        log.close();
-    }
 
     @Test
     void linkedPeerIsNotifiedAtIntervalsOfWhatWasRefusedAndWhy() {

@@ -20,7 +20,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.LogCapture;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class MembershipEventLogTests {
@@ -30,15 +30,12 @@ class MembershipEventLogTests {
     private static final NodeId C = NodeId.of("c@test");
     private static final NodeId D = NodeId.of("d@test");
 
+    @AutoClose
     private final LogCapture lines = new LogCapture("io.barrel.p2p.engine.Overlay");
+
     private final ManualLoop loop = new ManualLoop();
     private int alive = 3;
     private final MembershipEventLog log = new MembershipEventLog(SELF, "orders", loop, () -> alive);
-
-    @AfterEach
-    void close() {
-        lines.close();
-    }
 
     @Test
     void nodeThatJoinsHasOneLineHoweverManyMembersItFinds() {

@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,16 +37,14 @@ class ContactFinderTests {
             new DialFailure(DialFailure.Kind.AUTHENTICATION, AuthFailure.SELF, "self");
 
     private final ManualLoop loop = new ManualLoop();
+
+    @AutoClose("shutdownNow")
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
+
     private final List<DialRequest> dials = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private Optional<Peer> linked = Optional.empty();
     private final ContactFinder finder = new ContactFinder(() -> SELF, loop, worker, dials::add, node -> linked);
-
-    @AfterEach
-    void stop() {
-        worker.shutdownNow();
-    }
 
     @Test
     void triesOneAfterTheOtherAndTheNextAtOnceWhenOneFails() {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
@@ -22,8 +22,13 @@ class CachedMethodsTests {
 
     private final List<LinkedEvictions> nodes = LinkedEvictions.of(2);
     private final Map<String, String> database = new ConcurrentHashMap<>(Map.of("apple", "1.20"));
+
+    @AutoClose
     private final AnnotationConfigApplicationContext one = start(nodes.get(0));
+
+    @AutoClose
     private final AnnotationConfigApplicationContext two = start(nodes.get(1));
+
     private final Prices here = one.getBean(Prices.class);
     private final Prices there = two.getBean(Prices.class);
 
@@ -34,12 +39,6 @@ class CachedMethodsTests {
         context.registerBean(Prices.class, () -> new Prices(database));
         context.refresh();
         return context;
-    }
-
-    @AfterEach
-    void stop() {
-        one.close();
-        two.close();
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,13 +39,10 @@ class LeaderOnlyWaitTests {
     private static final String ELECTION = "chores";
     private static final Duration BOUND = Duration.ofSeconds(30);
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.builder(3).seed(1).inMemory();
-    private final List<String> ran = new CopyOnWriteArrayList<>();
 
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
+    private final List<String> ran = new CopyOnWriteArrayList<>();
 
     private LeaderElection leaders(int node) {
         return cluster.node(node).p2p().leaders();

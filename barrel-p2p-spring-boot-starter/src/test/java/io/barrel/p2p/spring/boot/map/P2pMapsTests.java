@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.util.Throwables;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,7 +42,9 @@ class P2pMapsTests {
     private static final List<String> TEXTS =
             List.of("dark", "12345", "1.10", "1.1", "true", "null", "{\"a\":1}", "[x", "\"q\"", "a\\b\n", " ");
 
+    @AutoClose
     private static NodeApplication node;
+
     private static P2pMaps maps;
 
     interface Rule {}
@@ -119,11 +121,6 @@ class P2pMapsTests {
     static void start(@TempDir Path data) {
         node = NodeApplication.start(WebApplicationType.NONE, List.of(), data);
         maps = node.context.getBean(P2pMaps.class);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     private static void done(CompletionStage<Void> change) {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,16 +26,13 @@ class FirstRolloutTests {
     private static final Duration DNS_TTL = Duration.ofSeconds(30);
     private static final Duration LONG = Duration.ofMinutes(3);
 
+    @AutoClose
     private final VirtualCluster cluster;
+
     private final HeadlessService dns = new HeadlessService();
 
     FirstRolloutTests(@TempDir Path directory) {
         cluster = new VirtualCluster(directory);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

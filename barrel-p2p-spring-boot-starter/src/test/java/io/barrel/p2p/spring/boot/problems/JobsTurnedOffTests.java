@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,15 +24,11 @@ class JobsTurnedOffTests {
     private static final String OFF = "barrel.p2p.schedule.enabled=false";
     private static final Duration WHILE = Duration.ofMinutes(3);
 
+    @AutoClose
     private final VirtualCluster cluster;
 
     JobsTurnedOffTests(@TempDir Path directory) {
         cluster = new VirtualCluster(directory);
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

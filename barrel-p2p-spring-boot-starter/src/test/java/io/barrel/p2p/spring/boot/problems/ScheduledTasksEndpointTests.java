@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.autoconfigure.scheduling.ScheduledTasksEndpointAutoConfiguration;
@@ -24,7 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Jobs in {@code /actuator/scheduledtasks}. */
 class ScheduledTasksEndpointTests {
 
+    @AutoClose
     private final VirtualCluster cluster;
+
     private final Instance node;
 
     ScheduledTasksEndpointTests(@TempDir Path directory) {
@@ -32,11 +34,6 @@ class ScheduledTasksEndpointTests {
         node = cluster.add("a")
                 .sources(Jobs.class, ScheduledTasksEndpointAutoConfiguration.class)
                 .set("management.endpoints.web.exposure.include=scheduledtasks");
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +34,9 @@ class RemindersAfterCommitTests {
     private static final Reminder NOW = Reminder.in(Duration.ZERO);
     private static final Reminder SOON = Reminder.in(Duration.ofSeconds(30));
 
+    @AutoClose
     private final InMemoryCluster cluster = TestCluster.inMemory(1);
+
     private final Reminders plain = cluster.node(0).p2p().reminders();
     private final P2pReminders reminders = new P2pReminders(
             plain, (value, type) -> UTF_8.encode(String.valueOf(value)), (payload, type) -> payload, null);
@@ -49,11 +51,6 @@ class RemindersAfterCommitTests {
         plain.recurrences(CronRecurrence.KIND, CronRecurrence::parse);
         plain.handle(TOPIC, occurrence -> fired.add(UTF_8.decode(occurrence.payload()) + "=" + ledger.read("tea")));
         cluster.advance(Duration.ofMinutes(1));
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private List<String> firedInTheEnd() {

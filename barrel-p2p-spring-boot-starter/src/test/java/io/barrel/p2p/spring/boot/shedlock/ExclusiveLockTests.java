@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -32,6 +32,8 @@ class ExclusiveLockTests {
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
     private final Database database = new Database(dataSource, () -> "shop");
     private final Set<Integer> partitioned = new HashSet<>();
+
+    @AutoClose
     private final LockCluster cluster = new LockCluster(LockCluster.builder(3)
             .configure((node, index) -> node.with(LeaseConfig.builder()
                     .arbiter(arbiter(index))
@@ -57,11 +59,6 @@ class ExclusiveLockTests {
     @BeforeEach
     void createTable() {
         new Schema(database).create("p2p_lease");
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
     }
 
     private Duration leaseLeft() {
