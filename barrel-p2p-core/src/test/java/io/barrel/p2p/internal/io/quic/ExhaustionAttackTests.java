@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +37,7 @@ class ExhaustionAttackTests {
     /** What one node may call another at (docs/protocol.md, section 9.2). */
     private static final int ADDRESSES = 4_096;
 
+    @AutoClose
     private static LoadAttackFixture fixture;
 
     private HostileMember mallory;
@@ -44,12 +45,6 @@ class ExhaustionAttackTests {
     @BeforeAll
     static void begin(@TempDir Path base) {
         fixture = new LoadAttackFixture(base);
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     @BeforeEach

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,19 +27,15 @@ class FloodAttackTests {
 
     private static final int PACKETS = 4_000;
 
+    @AutoClose
     private static LoadAttackFixture fixture;
+
     private static InitialPackets initials;
 
     @BeforeAll
     static void begin(@TempDir Path base) throws IOException {
         fixture = new LoadAttackFixture(base, MAX_PENDING, RETRY_ABOVE);
         initials = InitialPackets.capture(64);
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     @Test

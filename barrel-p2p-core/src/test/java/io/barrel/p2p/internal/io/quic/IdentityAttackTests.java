@@ -19,7 +19,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,9 @@ class IdentityAttackTests {
     private static final byte HELLO = 1;
     private static final int KEY = 32;
 
+    @AutoClose
     private static LoadAttackFixture fixture;
+
     private static Path stolen;
 
     @BeforeAll
@@ -44,12 +46,6 @@ class IdentityAttackTests {
         // What a thief of backups finds: the pins of the node, and the keys of its friend.
         copy(AttackFixture.directory(fixture.node).resolve("keys").resolve("trusted"), stolenKeys.resolve("trusted"));
         copy(AttackFixture.directory(fixture.peer).resolve("keys"), stolenKeys.resolve("keys"));
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     /** The pin of the friend is its public key: it can be shown, and proves nothing. */

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,9 @@ class LengthAttackTests {
     /** Field 1 of a Protocol Buffers message, declared to have 2^31 - 1 bytes. */
     private static final byte[] HUGE_FIELD = {0x0A, -1, -1, -1, -1, 7};
 
+    @AutoClose
     private static LoadAttackFixture fixture;
+
     private static HandshakeFactory mallory;
 
     @BeforeAll
@@ -44,12 +46,6 @@ class LengthAttackTests {
         mallory = fixture.fixture.handshakes("mallory");
         fixture.member(mallory, NodeId.of("mallory@test"));
         fixture.assertUnharmed("mallory");
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     /** One byte more than the type may have, and as many as the prefix can encode. */

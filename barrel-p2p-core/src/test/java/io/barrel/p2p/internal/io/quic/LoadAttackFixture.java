@@ -223,17 +223,17 @@ final class LoadAttackFixture implements AutoCloseable {
         }
     }
 
-    /** The attackers are gone, and memory has not grown with what they did. */
-    void assertMemory() {
-        assertThat(connections).isEmpty();
-        MemoryUsage.now().assertNoMoreThan(before, GROWTH);
-    }
-
+    /** Fails unless the attackers are gone, and memory has not grown with what they did. */
     @Override
     public void close() {
-        caller.close();
-        connections.forEach(RawConnection::close);
-        attackers.forEach(RawPeer::close);
-        fixture.close();
+        try {
+            assertThat(connections).isEmpty();
+            MemoryUsage.now().assertNoMoreThan(before, GROWTH);
+        } finally {
+            caller.close();
+            connections.forEach(RawConnection::close);
+            attackers.forEach(RawPeer::close);
+            fixture.close();
+        }
     }
 }

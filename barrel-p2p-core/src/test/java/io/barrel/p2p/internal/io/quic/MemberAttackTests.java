@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +53,10 @@ class MemberAttackTests {
     private static final MessageHandler ECHO = MessageHandler.replying(message -> message.payload());
 
     private static final List<P2pEvent> events = new CopyOnWriteArrayList<>();
+
+    @AutoClose
     private static LoadAttackFixture fixture;
+
     private static long ids;
 
     /** Greater than any a member has by itself, so that nobody has answered it yet. */
@@ -66,12 +69,6 @@ class MemberAttackTests {
         fixture = new LoadAttackFixture(base);
         fixture.node.p2p.subscribe(events::add);
         fixture.peer.p2p.subscribe(events::add);
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     @BeforeEach

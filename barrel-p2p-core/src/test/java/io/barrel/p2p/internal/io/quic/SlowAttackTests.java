@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,7 @@ class SlowAttackTests {
 
     private static final Duration BUDGET = Duration.ofSeconds(3);
 
+    @AutoClose
     private static LoadAttackFixture fixture;
 
     private final List<RawConnection> slow = new ArrayList<>();
@@ -38,12 +39,6 @@ class SlowAttackTests {
     @BeforeAll
     static void begin(@TempDir Path base) {
         fixture = new LoadAttackFixture(base, BUDGET);
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     @Test

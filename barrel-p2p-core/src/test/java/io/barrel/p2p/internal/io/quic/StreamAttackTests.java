@@ -10,7 +10,7 @@ import io.barrel.p2p.wire.AuthFailure;
 import io.netty.incubator.codec.quic.QuicStreamType;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,17 +30,12 @@ class StreamAttackTests {
 
     private static final int BATCH = 16;
 
+    @AutoClose
     private static LoadAttackFixture fixture;
 
     @BeforeAll
     static void begin(@TempDir Path base) {
         fixture = new LoadAttackFixture(base);
-    }
-
-    @AfterAll
-    static void end() {
-        fixture.assertMemory();
-        fixture.close();
     }
 
     @ParameterizedTest
