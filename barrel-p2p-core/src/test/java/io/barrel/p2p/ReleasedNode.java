@@ -1,19 +1,16 @@
 package io.barrel.p2p;
 
-import java.io.BufferedReader;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
 /** A node of a release, in a process with its core and with today's dependencies. Used by one thread. */
-final class ReleasedNode implements AutoCloseable {
-
-    private final Process process;
-    private final BufferedReader responses;
+final class ReleasedNode extends ChildProcess {
 
     /**
      * Starts one, which may not have joined yet when this returns.
@@ -26,23 +23,13 @@ final class ReleasedNode implements AutoCloseable {
 
     /** The same with another cookie. */
     ReleasedNode(Release release, Path directory, String name, String contact, String cookie) throws IOException {
-        Path core = release.unpackCore(directory);
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx96m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        classPath(core),
-                        ReleasedNodeMain.class.getName(),
-                        name,
-                        directory.resolve("data").toString(),
-                        contact,
-                        cookie)
-                .redirectError(ProcessBuilder.Redirect.appendTo(log(directory).toFile()))
-                .start();
-        responses = process.inputReader(StandardCharsets.UTF_8);
+        super(
+                Command.lightJava("-Xmx96m", "-cp", classPath(release.unpackCore(directory)))
+                        .args(ReleasedNodeMain.class.getName())
+                        .args(name, directory.resolve("data").toString(), contact, cookie)
+                        .interactive()
+                        .appendLog(),
+                log(directory));
     }
 
     static Path log(Path directory) {
@@ -79,9 +66,8 @@ final class ReleasedNode implements AutoCloseable {
     /** Sends a line and returns the response. */
     String request(String line) {
         try {
-            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-            String answer = responses.readLine();
+            input().println(line);
+            String answer = reader().readLine();
             if (answer == null) {
                 throw new AssertionError("the node ended instead of answering '" + line + "'");
             }
@@ -92,15 +78,8 @@ final class ReleasedNode implements AutoCloseable {
     }
 
     /** Has it leave, and waits for its end. */
-    void leave() throws IOException, InterruptedException {
-        process.getOutputStream().close();
-        if (!process.waitFor(30, TimeUnit.SECONDS)) {
-            throw new AssertionError("the node does not end");
-        }
-    }
-
-    @Override
-    public void close() {
-        process.destroyForcibly();
+    void leave() {
+        input().close();
+        awaitExit(Timeouts.AWAIT_TIMEOUT);
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -48,7 +49,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Attempts of one occurrence on the database servers, judged by the application's table. */
 class ExactlyOnceJobIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Occurrence DUE = new Occurrence("t", "n", Instant.EPOCH, 1, 0, ByteString.EMPTY);
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -185,7 +185,7 @@ class ExactlyOnceJobIT {
 
             for (String name : List.of("first", "duplicate")) {
                 FutureTask<Boolean> run = inBackground(app.job(due -> app.write(name)));
-                await().atMost(PATIENCE).until(() -> {
+                await().atMost(LONG_AWAIT_TIMEOUT).until(() -> {
                     app.jdbc.execute(
                             "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'");
                     return run.isDone();
@@ -229,7 +229,7 @@ class ExactlyOnceJobIT {
             })));
         }
 
-        await().atMost(PATIENCE).until(() -> runs.stream().allMatch(FutureTask::isDone));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> runs.stream().allMatch(FutureTask::isDone));
         runs.forEach(run -> assertThat(run).failsWithin(Duration.ZERO));
     }
 
@@ -244,7 +244,7 @@ class ExactlyOnceJobIT {
         assertThat(app.admission.failure()).contains("read-only");
         source.setUrl(url);
 
-        await().atMost(PATIENCE)
+        await().atMost(LONG_AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(app.limits).containsExactly(Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
         app.assertRetryHasTheOnlyEffect();
     }
@@ -267,11 +267,14 @@ class ExactlyOnceJobIT {
         Job job = app.job(due -> app.write("never"));
         open.add(0, pool.getConnection());
         FutureTask<Boolean> run = inBackground(job);
-        await().atMost(PATIENCE).until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
 
         app.admission.onStopping();
 
-        assertThat(run).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RunNotStartedException.class);
+        assertThat(run)
+                .failsWithin(LONG_AWAIT_TIMEOUT)
+                .withThrowableThat()
+                .withCauseInstanceOf(RunNotStartedException.class);
         assertThat(app.admission.failure()).isNull();
     }
 
@@ -386,7 +389,7 @@ class ExactlyOnceJobIT {
         assertThat(output).containsPattern("WARN.*could not start");
         new JdbcTemplate(pool(url)).execute("grant update on p2p_run to app");
 
-        await().atMost(PATIENCE).until(() -> app.admission.failure() == null);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> app.admission.failure() == null);
         app.assertRetryHasTheOnlyEffect();
     }
 }

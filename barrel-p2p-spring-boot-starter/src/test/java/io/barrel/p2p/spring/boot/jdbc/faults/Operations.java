@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.jdbc.faults;
 
 import static io.barrel.p2p.spring.boot.jdbc.faults.Outcomes.awaitNone;
 import static io.barrel.p2p.spring.boot.jdbc.faults.Outcomes.without;
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +31,6 @@ final class Operations {
             "select subject from effect where kind = 'REMINDER' union select id from orders where cancelled";
     private static final String SESSIONS =
             " from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()";
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     /** The time in which nodes write again what a server lacks. Until then they must not all lose their disks. */
     private static final Duration REWRITE = Duration.ofSeconds(20);
@@ -121,7 +121,7 @@ final class Operations {
         int orders = ids(jdbc, ORDERS).size();
         int ended = ids(jdbc, ENDED).size();
         await("progress")
-                .atMost(PATIENCE)
+                .atMost(LONG_AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> ids(jdbc, ORDERS).size() >= orders + 30
                         && ids(jdbc, ENDED).size() >= ended + 10);
@@ -143,7 +143,7 @@ final class Operations {
             old.execute("alter system set synchronous_standby_names = '*'");
             old.execute("select pg_reload_conf()");
             await("the standby")
-                    .atMost(PATIENCE)
+                    .atMost(LONG_AWAIT_TIMEOUT)
                     .until(() -> ids(old, "select sync_state from pg_stat_replication")
                             .contains("sync"));
             awaitProgress();
@@ -179,7 +179,7 @@ final class Operations {
                 connection.commit();
             }
             connectionsLeftBehind.addAll(
-                    awaitNone(PATIENCE, () -> old.queryForList("select query" + SESSIONS, String.class)));
+                    awaitNone(LONG_AWAIT_TIMEOUT, () -> old.queryForList("select query" + SESSIONS, String.class)));
         }
     }
 
@@ -215,7 +215,7 @@ final class Operations {
     private void disconnect() {
         deployment.hosts.forEach(host -> host.database.refuse());
         await("the end of all sessions")
-                .atMost(PATIENCE)
+                .atMost(LONG_AWAIT_TIMEOUT)
                 .until(() -> ids(deployment.jdbc, "select pid" + SESSIONS).isEmpty());
     }
 
@@ -243,7 +243,7 @@ final class Operations {
             staging.ask("put " + name + " value");
             staging.ask("order " + name + " " + System.currentTimeMillis() + " true");
             await("the effect in staging")
-                    .atMost(PATIENCE)
+                    .atMost(LONG_AWAIT_TIMEOUT)
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> ids(jdbc, ENDED).contains(name));
             leakedToStaging.addAll(without(Outcomes.effectsWithoutOrder(jdbc), mayFireWithoutOrder));
@@ -258,8 +258,8 @@ final class Operations {
         if (deployment.alwaysLeased) {
             clients.pause();
             Set<String> later = ids(deployment.jdbc, ORDERS + " where due > now()");
-            missingWithoutUdp.addAll(awaitNone(PATIENCE, clients::wrongEntries));
-            missingWithoutUdp.addAll(awaitNone(PATIENCE, () -> without(ordersWithoutEffect(), later)));
+            missingWithoutUdp.addAll(awaitNone(LONG_AWAIT_TIMEOUT, clients::wrongEntries));
+            missingWithoutUdp.addAll(awaitNone(LONG_AWAIT_TIMEOUT, () -> without(ordersWithoutEffect(), later)));
             clients.resume();
         }
         heal.run();
