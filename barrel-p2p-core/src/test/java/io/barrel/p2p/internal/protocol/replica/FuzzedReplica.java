@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Compare;
@@ -14,6 +15,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Push;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Range;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,13 @@ public final class FuzzedReplica {
         ReplicaMessage message = randomMessage(random.nextInt(4) == 0 ? random.nextLong() : lastSent.session());
         return ReplicaCodec.decode(ReplicaCodec.encode(new ReplicaFrame("r", message)))
                 .map(ReplicaFrame::message);
+    }
+
+    /** The arrival of a {@link #message}, or of {@code lastSent} if the codec refuses that message. */
+    public ReplicaInput.Received received(NodeId from, ReplicaMessage lastSent) {
+        Optional<ReplicaMessage> decoded =
+                DecoderContract.decoded(() -> message(lastSent)).flatMap(message -> message);
+        return new ReplicaInput.Received(from, decoded.orElse(lastSent));
     }
 
     /** What stands for a message before there is one. */

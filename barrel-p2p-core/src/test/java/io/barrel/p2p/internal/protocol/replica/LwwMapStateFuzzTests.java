@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
@@ -84,12 +83,7 @@ class LwwMapStateFuzzTests {
             case 3 -> new ReplicaInput.Delta(PEER, List.of(entry(random), entry(random)));
             case 4 -> new StateInput.KeepTombstones(random.nextBoolean());
             case 5 -> new StateInput.IncarnationChanged(now, random.nextBoolean());
-            default ->
-                new ReplicaInput.Received(
-                        PEER,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(decoded -> decoded)
-                                .orElse(lastSent));
+            default -> hostile.received(PEER, lastSent);
         };
     }
 

@@ -1,9 +1,8 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -48,17 +47,12 @@ class OwnedStateTests {
             super(
                     "part",
                     ReplicaConfig.DEFAULT,
-                    new StatePorts(
+                    statePorts(
                             SELF,
                             INCARNATION,
-                            new HybridClock(() -> wall, Duration.ofMinutes(1)),
                             () -> wall,
-                            () -> false,
                             node -> new MemberLiveness(INCARNATION, true, false),
-                            new SplittableRandom(1),
-                            () -> 2,
-                            false,
-                            new PauseDetector()),
+                            new SplittableRandom(1)),
                     new RecordingEffects<>(outputs::add));
         }
 

@@ -51,12 +51,7 @@ class ReplicaFuzzTests {
                 case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
                 case 3 -> new ReplicaInput.Put(entry(random));
                 case 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
-                default ->
-                    new ReplicaInput.Received(
-                            peer,
-                            DecoderContract.decoded(() -> hostile.message(lastSent))
-                                    .flatMap(decoded -> decoded)
-                                    .orElse(lastSent));
+                default -> hostile.received(peer, lastSent);
             };
             if (input instanceof ReplicaInput.Put put
                     && !replica.hasCapacityFor(put.entry().key())) {

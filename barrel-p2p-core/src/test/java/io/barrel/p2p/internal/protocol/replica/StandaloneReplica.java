@@ -1,11 +1,31 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** The surroundings of a durable replica whose node has no contacts. */
 public final class StandaloneReplica {
 
     private StandaloneReplica() {}
+
+    /** Ports of a node whose clock tolerates an offset of one minute. */
+    public static StatePorts statePorts(
+            NodeId self,
+            long incarnation,
+            LongSupplier wall,
+            Function<NodeId, @Nullable MemberLiveness> roster,
+            RandomGenerator random) {
+        HybridClock clock = new HybridClock(wall, Duration.ofMinutes(1));
+        return new StatePorts(
+                self, incarnation, clock, wall, () -> false, roster, random, () -> 2, false, new PauseDetector());
+    }
 
     /** Ports without a limit on memory, and without members. */
     public static SyncPorts ports(StatePorts ports) {

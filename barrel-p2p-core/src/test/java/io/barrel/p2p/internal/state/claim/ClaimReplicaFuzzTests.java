@@ -6,12 +6,10 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -21,7 +19,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
-import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
 import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
@@ -29,28 +26,20 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Others claim what they like, in their name and in that of others, while members come and go and time jumps. */
-class ClaimReplicaFuzzTests {
+class ClaimReplicaFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"), NodeId.of("z@h"));
     private static final List<String> GROUPS = List.of("a", "b");
     private static final int SEATS = 4;
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<Object> outputs = new ArrayList<>();
     private final Map<String, Fence> granted = new HashMap<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
-    private long wall = EPOCH;
-    private long now;
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -59,22 +48,11 @@ class ClaimReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ClaimReplica replica = new ClaimReplica(
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
-                new StatePorts(
-                        SELF,
-                        INCARNATION,
-                        clock,
-                        () -> wall,
-                        () -> false,
-                        roster::get,
-                        random,
-                        () -> 2,
-                        false,
-                        new PauseDetector()),
+                ports(random),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
@@ -106,12 +84,7 @@ class ClaimReplicaFuzzTests {
             case 6, 7 -> new ReplicaInput.Delta(node, List.of(entry(random)));
             case 8, 9 -> new StateInput.WakeUp();
             case 10 -> random.nextInt(4) == 0 ? new StateInput.Leaving() : new StateInput.WakeUp();
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(decoded -> decoded)
-                                .orElse(lastSent));
+            default -> hostile.received(peer, lastSent);
         };
     }
 

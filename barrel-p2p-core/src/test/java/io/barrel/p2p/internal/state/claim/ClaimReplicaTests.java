@@ -1,20 +1,17 @@
 package io.barrel.p2p.internal.state.claim;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
-import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +31,7 @@ class ClaimReplicaTests {
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.of("orders", "orders"), group -> false),
             ReplicaConfig.DEFAULT,
-            new StatePorts(
-                    NodeId.of("self@h"),
-                    INCARNATION,
-                    new HybridClock(() -> EPOCH, Duration.ofMinutes(1)),
-                    () -> EPOCH,
-                    () -> false,
-                    roster::get,
-                    new SplittableRandom(1),
-                    () -> 2,
-                    false,
-                    new PauseDetector()),
+            statePorts(NodeId.of("self@h"), INCARNATION, () -> EPOCH, roster::get, new SplittableRandom(1)),
             new RecordingEffects<>(output -> {}));
 
     @Test

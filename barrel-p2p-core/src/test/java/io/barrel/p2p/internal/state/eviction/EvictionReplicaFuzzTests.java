@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.cache.KeyHash;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
-import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -26,29 +23,18 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Other nodes send arbitrary evictions, while members and clocks change. */
-class EvictionReplicaFuzzTests {
+class EvictionReplicaFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> CACHES = List.of("a", "b/c");
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> unpublished = new HashSet<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
-    private long wall = EPOCH;
-    private long now;
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -57,25 +43,12 @@ class EvictionReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(
-                SELF,
-                INCARNATION,
-                clock,
-                () -> wall,
-                () -> false,
-                roster::get,
-                random,
-                () -> 2,
-                false,
-                new PauseDetector());
+        StatePorts ports = ports(random);
         EvictionReplica replica =
                 new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
-            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
-            now += passes;
-            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            advanceClocks(random);
             replica.handle(input(random, hostile), now);
             check();
         }
@@ -94,20 +67,12 @@ class EvictionReplicaFuzzTests {
                 yield new StateInput.Execute(new EvictionCommand.Evict(List.of(eviction), false));
             }
             case 2 -> new StateInput.Execute(new EvictionCommand.Watch());
-            case 3 -> {
-                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
-                yield new StateInput.MemberChanged(peer);
-            }
+            case 3 -> changeMember(peer, random);
             case 4 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 5 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 6, 7 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 8 -> new StateInput.WakeUp();
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(message -> message)
-                                .orElse(lastSent));
+            default -> hostile.received(peer, lastSent);
         };
     }
 

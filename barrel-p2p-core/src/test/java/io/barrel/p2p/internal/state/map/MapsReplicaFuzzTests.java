@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
-import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -24,26 +21,15 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Other nodes send arbitrary map entries, while members and clocks change. */
-class MapsReplicaFuzzTests {
+class MapsReplicaFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> MAPS = List.of("a", "b");
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
-    private long wall = EPOCH;
-    private long now;
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -52,25 +38,12 @@ class MapsReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(
-                SELF,
-                INCARNATION,
-                clock,
-                () -> wall,
-                () -> false,
-                roster::get,
-                random,
-                () -> 2,
-                false,
-                new PauseDetector());
+        StatePorts ports = ports(random);
         MapsReplica replica = StandaloneReplica.started(new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
-            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
-            now += passes;
-            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            advanceClocks(random);
             if (random.nextInt(3) == 0) {
                 write(replica, random);
             } else {
@@ -118,19 +91,11 @@ class MapsReplicaFuzzTests {
             case 1 -> new ReplicaInput.NeighbourDown(peer);
             case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 3, 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
-            case 5 -> {
-                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
-                yield new StateInput.MemberChanged(peer);
-            }
+            case 5 -> changeMember(peer, random);
             case 6 -> new StateInput.WakeUp();
             case 7 -> new StateInput.IncarnationChanged(INCARNATION + random.nextInt(3), random.nextBoolean());
             case 8 -> random.nextBoolean() ? new StateInput.Leaving() : new StateInput.KeepTombstones(true);
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(message -> message)
-                                .orElse(lastSent));
+            default -> hostile.received(peer, lastSent);
         };
     }
 

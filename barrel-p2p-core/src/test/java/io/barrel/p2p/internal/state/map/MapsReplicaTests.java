@@ -1,9 +1,8 @@
 package io.barrel.p2p.internal.state.map;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -56,17 +55,7 @@ class MapsReplicaTests {
 
         Node(String name) {
             this.name = NodeId.of(name);
-            StatePorts ports = new StatePorts(
-                    this.name,
-                    INCARNATION,
-                    new HybridClock(() -> EPOCH + now, Duration.ofMinutes(1)),
-                    () -> EPOCH + now,
-                    () -> false,
-                    roster::get,
-                    new Random(1),
-                    () -> 2,
-                    false,
-                    new PauseDetector());
+            StatePorts ports = statePorts(this.name, INCARNATION, () -> EPOCH + now, roster::get, new Random(1));
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new MemberLiveness(INCARNATION, true, false));

@@ -8,11 +8,9 @@ import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
-import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
@@ -42,7 +40,6 @@ import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,24 +47,17 @@ import java.util.Map;
 import java.util.Set;
 
 /** Other nodes send arbitrary reminder entries, while members, seats and clocks change. */
-class ReminderSchedulerFuzzTests {
+class ReminderSchedulerFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
     private static final List<String> TOPICS = List.of("s", "t");
     private static final int THREADS = 2;
     private static final Recurrence RECURRENCE = Recurrence.every(Duration.ofSeconds(10));
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ReminderPlanRequest> planRequests = new HashMap<>();
-    private long wall = EPOCH;
-    private long now;
 
     @FuzzTest
     void onlyTheSeatHolderCallsAHandlerAndOneAtATime(FuzzedDataProvider data) {
@@ -75,18 +65,7 @@ class ReminderSchedulerFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(
-                SELF,
-                INCARNATION,
-                clock,
-                () -> wall,
-                () -> false,
-                roster::get,
-                random,
-                () -> 2,
-                false,
-                new PauseDetector());
+        StatePorts ports = ports(random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 new GroupScopes(Scope.NONE, anyGroup -> true),
@@ -101,9 +80,7 @@ class ReminderSchedulerFuzzTests {
                 claims.view(),
                 new RecordingEffects<>(outputs::add)));
         while (random.hasMore()) {
-            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
-            now += passes;
-            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            advanceClocks(random);
             claims.handle(new StateInput.WakeUp(), now);
             replica.handle(input(random), now);
             check();
@@ -129,10 +106,7 @@ class ReminderSchedulerFuzzTests {
                 yield new StateInput.Notified(
                         new SeatNotice.Granted("reminder:" + topic, ReminderTopic.seat(name), new Fence(1, SELF)));
             }
-            case 5 -> {
-                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
-                yield new StateInput.MemberChanged(peer);
-            }
+            case 5 -> changeMember(peer, random);
             case 6 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8 -> new ReplicaInput.Delta(peer, List.of(entry(random, topic, name)));

@@ -1,11 +1,10 @@
 package io.barrel.p2p.internal.state.reminder;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -54,17 +53,7 @@ class ReminderSchedulerTests {
     /** The greatest number of them in one step. */
     private int maxReads;
 
-    private final StatePorts ports = new StatePorts(
-            SELF,
-            EPOCH << 16,
-            new HybridClock(this::wall, Duration.ofMinutes(1)),
-            this::wall,
-            () -> false,
-            node -> null,
-            new Random(1),
-            () -> 2,
-            false,
-            new PauseDetector());
+    private final StatePorts ports = statePorts(SELF, EPOCH << 16, this::wall, node -> null, new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

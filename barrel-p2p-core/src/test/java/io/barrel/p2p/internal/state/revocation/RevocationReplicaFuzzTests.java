@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.event.NodeRevoked;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -86,12 +85,7 @@ class RevocationReplicaFuzzTests {
             case 1 -> new ReplicaInput.NeighbourDown(PEER);
             case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 3 -> new ReplicaInput.Delta(PEER, List.of(entry(random), entry(random)));
-            default ->
-                new ReplicaInput.Received(
-                        PEER,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(decoded -> decoded)
-                                .orElse(lastSent));
+            default -> hostile.received(PEER, lastSent);
         };
     }
 

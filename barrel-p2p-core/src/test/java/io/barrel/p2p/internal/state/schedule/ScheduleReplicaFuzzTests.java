@@ -7,13 +7,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
-import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -47,7 +44,6 @@ import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,25 +51,18 @@ import java.util.Map;
 import java.util.Set;
 
 /** Other nodes send arbitrary job entries, while members, seats and clocks change. */
-class ScheduleReplicaFuzzTests {
+class ScheduleReplicaFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> JOBS = List.of("a", "b", "c");
     private static final int THREADS = 2;
     private static final Recurrence RECURRENCE = Recurrence.every(Duration.ofSeconds(10));
     private static final TaskDefinition DECLARATION = new TaskDefinition(RECURRENCE.text(), Missed.ONCE, 0, 3);
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
-    private final List<Object> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ScheduleNotice.PlanRequested> planRequests = new HashMap<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
-    private long wall = EPOCH;
-    private long now;
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -82,18 +71,7 @@ class ScheduleReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(
-                SELF,
-                INCARNATION,
-                clock,
-                () -> wall,
-                () -> false,
-                roster::get,
-                random,
-                () -> 2,
-                false,
-                new PauseDetector());
+        StatePorts ports = ports(random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 new GroupScopes(Scope.NONE, anyGroup -> true),
@@ -109,9 +87,7 @@ class ScheduleReplicaFuzzTests {
                 new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
-            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
-            now += passes;
-            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            advanceClocks(random);
             claims.handle(new StateInput.WakeUp(), now);
             replica.handle(input(random, hostile), now);
             check(replica);
@@ -138,10 +114,7 @@ class ScheduleReplicaFuzzTests {
                 yield new StateInput.Notified(
                         new SeatNotice.Lost("job:" + job, 0, new Fence(1, SELF), LossReason.OUTBID));
             }
-            case 5 -> {
-                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
-                yield new StateInput.MemberChanged(peer);
-            }
+            case 5 -> changeMember(peer, random);
             case 6 -> random.nextBoolean() ? new ReplicaInput.NeighbourUp(peer) : new ReplicaInput.NeighbourDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8, 9 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
@@ -174,12 +147,7 @@ class ScheduleReplicaFuzzTests {
                         new StateInput.Execute(new ScheduleCommand.TurnOff(job, random.nextBoolean())),
                         new StateInput.Execute(new ScheduleCommand.Operate(
                                 job, random.any(List.of(JobOperations.Operation.values()))))));
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(message -> message)
-                                .orElse(lastSent));
+            default -> hostile.received(peer, lastSent);
         };
     }
 

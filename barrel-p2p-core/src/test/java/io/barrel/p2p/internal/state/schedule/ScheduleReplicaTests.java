@@ -1,11 +1,10 @@
 package io.barrel.p2p.internal.state.schedule;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -71,17 +70,12 @@ class ScheduleReplicaTests {
     private int planRequests;
 
     private long now;
-    private final StatePorts ports = new StatePorts(
+    private final StatePorts ports = statePorts(
             SELF,
             EPOCH << 16,
-            new HybridClock(this::wall, Duration.ofMinutes(1)),
             this::wall,
-            () -> false,
             node -> node.equals(UNKNOWN) ? null : new MemberLiveness(1, false, false, true),
-            new Random(1),
-            () -> 2,
-            false,
-            new PauseDetector());
+            new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.event.ServiceRegistered;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
+import io.barrel.p2p.internal.protocol.replica.FuzzedState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -21,33 +19,23 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
-import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.wire.NodeId;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Other nodes send arbitrary service entries, their own and forged ones, while members join and leave. */
-class ServiceReplicaFuzzTests {
+class ServiceReplicaFuzzTests extends FuzzedState {
 
-    private static final long EPOCH = 1_700_000_000_000L;
-    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
-    private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"), NodeId.of("z@h"));
     private static final List<String> SERVICES = List.of("a", "b", "c");
 
-    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final Set<String> offered = new HashSet<>();
-    private final List<Object> outputs = new ArrayList<>();
     private ReplicaMessage lastSent = FuzzedReplica.none();
-    private long wall = EPOCH;
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -57,20 +45,9 @@ class ServiceReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         roster.put(SELF, new MemberLiveness(INCARNATION, true, false));
-        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ServiceReplica replica = new ServiceReplica(
                 ReplicaConfig.DEFAULT,
-                new StatePorts(
-                        SELF,
-                        INCARNATION,
-                        clock,
-                        () -> wall,
-                        () -> false,
-                        roster::get,
-                        random,
-                        () -> 2,
-                        false,
-                        new PauseDetector()),
+                ports(random),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
@@ -105,12 +82,7 @@ class ServiceReplicaFuzzTests {
             case 4 -> new ReplicaInput.NeighbourDown(peer);
             case 5 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 6, 7 -> new ReplicaInput.Delta(node, List.of(entry(random), entry(random)));
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(decoded -> decoded)
-                                .orElse(lastSent));
+            default -> hostile.received(peer, lastSent);
         };
     }
 

@@ -1,11 +1,10 @@
 package io.barrel.p2p.internal.state.service;
 
+import static io.barrel.p2p.internal.protocol.replica.StandaloneReplica.statePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
-import io.barrel.p2p.internal.base.clock.HybridClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
@@ -16,7 +15,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
-import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.wire.NodeId;
@@ -41,17 +39,7 @@ class ServiceReplicaTests {
     private long wall = EPOCH;
     private final ServiceReplica replica = new ServiceReplica(
             ReplicaConfig.DEFAULT,
-            new StatePorts(
-                    SELF,
-                    INCARNATION,
-                    new HybridClock(() -> wall, Duration.ofMinutes(1)),
-                    () -> wall,
-                    () -> false,
-                    roster::get,
-                    new SplittableRandom(1),
-                    () -> 2,
-                    false,
-                    new PauseDetector()),
+            statePorts(SELF, INCARNATION, () -> wall, roster::get, new SplittableRandom(1)),
             new RecordingEffects<>(outputs::add));
 
     private static long timestamp(long millis) {
