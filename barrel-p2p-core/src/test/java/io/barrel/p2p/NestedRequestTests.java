@@ -1,12 +1,15 @@
 package io.barrel.p2p;
 
 import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
+import static io.barrel.testsupport.Utf8.bytes;
+import static io.barrel.testsupport.Utf8.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -64,15 +67,7 @@ class NestedRequestTests extends LocalNodesTest {
                 .p2p
                 .messaging()
                 .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), LONG_AWAIT_TIMEOUT)
-                .thenApply(NestedRequestTests::text);
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String text(ByteBuffer bytes) {
-        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+                .thenApply(Utf8::text);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Utf8.bytes;
+import static io.barrel.testsupport.Utf8.text;
+
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
@@ -8,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,13 +102,5 @@ final class ReleasedNodeMain {
 
     private static <T> T result(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String text(ByteBuffer bytes) {
-        return StandardCharsets.UTF_8.decode(bytes).toString();
     }
 }

@@ -1,6 +1,8 @@
 package io.barrel.p2p;
 
 import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
+import static io.barrel.testsupport.Utf8.bytes;
+import static io.barrel.testsupport.Utf8.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,8 +22,6 @@ import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -322,13 +322,5 @@ class ReleasedNodeTests extends LocalNodesTest {
                         .allSatisfy(node -> assertThat(
                                         node.p2p.roster().member(member).map(Member::status))
                                 .hasValue(status)));
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String text(ByteBuffer bytes) {
-        return StandardCharsets.UTF_8.decode(bytes).toString();
     }
 }

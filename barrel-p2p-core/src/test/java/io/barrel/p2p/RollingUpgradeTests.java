@@ -1,6 +1,7 @@
 package io.barrel.p2p;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+import static io.barrel.testsupport.Utf8.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -126,10 +127,6 @@ class RollingUpgradeTests {
                 .putShort((short) header.remaining())
                 .put(header.duplicate())
                 .flip();
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The versions a node claims to speak. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import static io.barrel.testsupport.Utf8.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -58,10 +59,6 @@ class ServiceRegistryTests extends LocalNodesTest {
                         "prices",
                         Map.of("node", "n" + node),
                         MessageHandler.replying(message -> bytes(name(node).value())));
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String text(CompletionStage<ByteBuffer> reply) {

@@ -1,11 +1,12 @@
 package io.barrel.p2p.test;
 
+import static io.barrel.testsupport.Utf8.text;
+
 import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,9 +90,5 @@ final class MessageInvariants implements SimMessages.Listener {
                 violations.add("n" + node + " got another reply to " + text);
             }
         }
-    }
-
-    private static String text(ByteBuffer payload) {
-        return StandardCharsets.UTF_8.decode(payload.duplicate()).toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test;
 
+import static io.barrel.testsupport.Utf8.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.messaging.MessageHandler;
@@ -71,10 +72,6 @@ class RelayedLinkTests {
 
     private static List<NodeId> via(TestNode from, TestNode to) {
         return connection(from, to).map(Connection::via).orElse(List.of());
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String request(TestNode from, TestNode to) {

@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.example.shop;
 
+import static io.barrel.testsupport.Utf8.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -52,9 +52,5 @@ class ReleasedPayloadsTests {
         Object read = reader.convert(UTF_8.encode(released), type);
 
         JSONAssert.assertEquals(released, text(writer.write(read, type)), JSONCompareMode.LENIENT);
-    }
-
-    private static String text(ByteBuffer payload) {
-        return UTF_8.decode(payload).toString();
     }
 }
