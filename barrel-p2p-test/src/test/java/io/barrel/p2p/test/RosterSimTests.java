@@ -80,13 +80,7 @@ class RosterSimTests {
     void everyNodeKnowsAllMembers(long seed) {
         SimCluster cluster = joined(seed);
 
-        for (int index : cluster.up()) {
-            assertThat(statuses(cluster, index))
-                    .as("of node %d", index)
-                    .hasSize(NODES)
-                    .values()
-                    .containsOnly(MemberStatus.ALIVE);
-        }
+        assertAllAlive(cluster);
         assertSameReplicas(cluster);
     }
 
@@ -211,13 +205,7 @@ class RosterSimTests {
                 .filteredOn(line -> line.endsWith("of n5@sim"))
                 .hasSize(NODES - 1)
                 .doesNotHaveDuplicates();
-        for (int index : cluster.up()) {
-            assertThat(statuses(cluster, index))
-                    .as("of node %d", index)
-                    .hasSize(NODES)
-                    .values()
-                    .containsOnly(MemberStatus.ALIVE);
-        }
+        assertAllAlive(cluster);
         assertSameReplicas(cluster);
     }
 
@@ -234,13 +222,7 @@ class RosterSimTests {
 
         cluster.heal().settle(Duration.ofMinutes(5));
 
-        for (int index : cluster.up()) {
-            assertThat(statuses(cluster, index))
-                    .as("of node %d", index)
-                    .hasSize(NODES)
-                    .values()
-                    .containsOnly(MemberStatus.ALIVE);
-        }
+        assertAllAlive(cluster);
         assertSameReplicas(cluster);
     }
 
@@ -287,5 +269,15 @@ class RosterSimTests {
                                 cluster.protocols().machine(index).roster().digest())
                         .distinct())
                 .hasSize(1);
+    }
+
+    private static void assertAllAlive(SimCluster cluster) {
+        for (int index : cluster.up()) {
+            assertThat(statuses(cluster, index))
+                    .as("of node %d", index)
+                    .hasSize(NODES)
+                    .values()
+                    .containsOnly(MemberStatus.ALIVE);
+        }
     }
 }
