@@ -81,12 +81,16 @@
         <jmh.version>1.37</jmh.version>
         <axe.version>4.10.1</axe.version>
         <kubernetes-model.version>8.0.0</kubernetes-model.version>
+        <!-- For a JVM that ends before the optimizing compiler pays. Without that compiler, the code cache would have only 48 MB. -->
+        <jvm.light>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.pages}</jvm.light>
+        <jvm.pages/>
+
         <!-- Tags of the *Tests that run, all if empty, and of those that do not: see the profiles long, pre-release and evidence. -->
         <tests.included/>
         <tests.excluded>long,pre-release,evidence</tests.excluded>
         <tests.forks>2</tests.forks>
-        <!-- Their JVMs end before the optimizing compiler pays. Empty it for a measurement. -->
-        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+        <!-- Empty it for a measurement. -->
+        <tests.jvm>${jvm.light}</tests.jvm>
         <!-- The same for the *IT. -->
         <its.included/>
         <its.excluded/>
@@ -861,6 +865,18 @@
                     </plugins>
                 </pluginManagement>
             </build>
+        </profile>
+        <profile>
+            <!-- Many distributions give huge pages only to processes that ask. They save the tests processor time. -->
+            <id>huge-pages</id>
+            <activation>
+                <file>
+                    <exists>/sys/kernel/mm/transparent_hugepage</exists>
+                </file>
+            </activation>
+            <properties>
+                <jvm.pages>-XX:+UseTransparentHugePages</jvm.pages>
+            </properties>
         </profile>
         <profile>
             <!-- Each JDK adds warnings of its own, and the formatter may not know it: the sources are checked on JDK 17. -->

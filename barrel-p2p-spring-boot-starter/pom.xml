@@ -16,7 +16,7 @@
     <properties>
         <automatic.module.name>io.barrel.p2p.spring</automatic.module.name>
         <!-- The tests start many applications, which takes half the processor time with these. -->
-        <its.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</its.jvm>
+        <its.jvm>${jvm.light}</its.jvm>
         <!-- Most of them wait, and start applications on one thread. -->
         <tests.forks>3</tests.forks>
     </properties>

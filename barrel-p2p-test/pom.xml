@@ -116,14 +116,14 @@
             <!-- Long simulations run on one thread, and long enough for the optimizing compiler. -->
             <id>long</id>
             <properties>
-                <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+                <tests.jvm>-XX:+UseSerialGC ${jvm.pages}</tests.jvm>
             </properties>
         </profile>
         <profile>
             <!-- Five times the seeds, and all fault tests on each QUIC codec alone; in other builds their clusters mix the two. -->
             <id>pre-release</id>
             <properties>
-                <tests.jvm>-XX:+UseSerialGC -Dsim.scale=5</tests.jvm>
+                <tests.jvm>-XX:+UseSerialGC ${jvm.pages} -Dsim.scale=5</tests.jvm>
             </properties>
             <build>
                 <plugins>

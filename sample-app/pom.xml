@@ -17,7 +17,7 @@
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- The tests start many applications, which takes half the processor time with these. -->
-        <its.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</its.jvm>
+        <its.jvm>${jvm.light}</its.jvm>
     </properties>
 
     <dependencies>

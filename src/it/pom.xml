@@ -62,7 +62,7 @@
                         <goal>verify</goal>
                     </goals>
                     <!-- A build that takes seconds is over before the better compiler pays. -->
-                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
+                    <mavenOpts>${jvm.light}</mavenOpts>
                     <streamLogs>false</streamLogs>
                     <!-- Each waits for nodes and for files much of the time. -->
                     <parallelThreads>2</parallelThreads>
