@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Maps and reminders as JSON Lines, out of real nodes and into them. */
@@ -211,6 +212,7 @@ class ExportTests extends BackupsTest {
     }
 
     @Test
+    @Tag("long")
     void nodeThatIsNotSynchronizedGivesOnlyAForcedBackup() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             BarrelP2p node =

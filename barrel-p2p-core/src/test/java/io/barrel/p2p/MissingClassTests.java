@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,7 @@ class MissingClassTests extends LocalNodesTest {
                 "io.barrel.p2p.internal.io.quic.Authentication",
                 "io.barrel.p2p.internal.node.NodeFrames"
             })
+    @Tag("long")
     void classThatOnlyALinkNeedsStopsTheNode(String hidden) throws Exception {
         LocalNode other = start("other");
         try (Hiding loader = new Hiding(hidden);

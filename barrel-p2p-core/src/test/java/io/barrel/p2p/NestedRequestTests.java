@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ class NestedRequestTests extends LocalNodesTest {
 
     /** In all more than a node may send that is not done with. */
     @Test
+    @Tag("long")
     void handlerGetsManyNestedRequests() {
         start(2, UnaryOperator.identity());
         Messaging caller = nodes.get(0).p2p.messaging();

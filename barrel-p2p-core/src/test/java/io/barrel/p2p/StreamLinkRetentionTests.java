@@ -10,9 +10,11 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links that are closed when nothing uses them. */
+@Tag("long")
 class StreamLinkRetentionTests extends LocalNodesTest {
 
     @Test

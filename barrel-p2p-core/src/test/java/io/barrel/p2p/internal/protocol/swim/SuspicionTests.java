@@ -12,6 +12,7 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -177,6 +178,7 @@ class SuspicionTests extends RosterFixture {
     }
 
     @Test
+    @Tag("long")
     void manySuspectsDoNotPreventADeath() {
         know();
         accuse(A);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -118,6 +119,7 @@ class FormerNamesTests {
 
     @ParameterizedTest
     @FieldSource("MERGED")
+    @Tag("long")
     void excludingByPropertyOmitsItsBeansAndNoOthers(String name) {
         assertThat(omitted(definitions(STARTER + name, Application.class))).isEqualTo(beansOf(name));
     }

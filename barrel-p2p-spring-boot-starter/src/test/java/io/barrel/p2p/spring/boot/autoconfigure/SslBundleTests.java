@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class SslBundleTests {
     }
 
     @Test
+    @Tag("long")
     void replacedFilesAreTakenOverWithoutARestartAndWithoutLosingAPeer() throws IOException {
         NodeCertificate first = write(lasting(Duration.ofDays(90)));
         try (NodeApplication node = start("orders@host");

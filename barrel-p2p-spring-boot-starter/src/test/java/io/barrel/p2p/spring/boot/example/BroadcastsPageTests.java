@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ class BroadcastsPageTests {
     }
 
     @Test
+    @Tag("long")
     void priceSetOnOneNodeIsOnAllAndALeaveIsReported(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication one = run(directory.resolve("one"))) {
             PriceBoard board = one.context.getBean(PriceBoard.class);

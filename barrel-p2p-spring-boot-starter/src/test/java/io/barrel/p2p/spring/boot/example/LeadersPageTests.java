@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -30,6 +31,7 @@ class LeadersPageTests {
     }
 
     @Test
+    @Tag("long")
     void oneNodeLeadsAndEachMailboxHasOneOwner(@TempDir Path directory) {
         List<Class<?>> beans = List.of(StockReport.class, FeedConfiguration.class, Mailboxes.class, Work.class);
         try (NodeApplication one = run(beans, directory.resolve("one"));

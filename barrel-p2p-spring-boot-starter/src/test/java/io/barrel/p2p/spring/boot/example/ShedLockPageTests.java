@@ -13,6 +13,7 @@ import java.util.List;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class ShedLockPageTests {
     }
 
     @Test
+    @Tag("long")
     void taskRunsWithoutATableAlsoAfterItsFirstNodeHasStopped(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication other = start(directory.resolve("other"), "digest.cron=-")) {
             Digest task = other.context.getBean(Digest.class);

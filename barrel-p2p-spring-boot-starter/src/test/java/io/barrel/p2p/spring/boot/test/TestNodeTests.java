@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -42,6 +43,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** What an application's node takes from its configuration in a test, and what from the test. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class TestNodeTests {
 
     private static final String APPLICATION = "spring.config.additional-location=file:src/test/application/";

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ApplicationRunner;
@@ -88,6 +89,7 @@ class FirstSynchronizationTests {
     }
 
     @Test
+    @Tag("long")
     void applicationWithoutStateIsReadyWhileItsContactIsSilentAndAnswersForNoState(@TempDir Path directory)
             throws SocketException {
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
