@@ -409,8 +409,17 @@ class FileTransferTests extends LocalNodesTest {
 
     @Test
     @Tag("long")
+    void largeFileResumesAtItsOffset() throws IOException {
+        assertResumes(1 << 27);
+    }
+
+    @Test
+    @Tag("pre-release")
     void gibibyteResumesAtItsOffset() throws IOException {
-        int length = 1 << 30;
+        assertResumes(1 << 30);
+    }
+
+    private void assertResumes(int length) throws IOException {
         accept(length, received::add);
         Queue<InputStream> contents = new ArrayDeque<>();
         contents.add(repeated(length));
