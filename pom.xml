@@ -95,6 +95,7 @@
         <its.included/>
         <its.excluded/>
         <its.forks>1</its.forks>
+        <its.order>alphabetical</its.order>
         <its.jvm/>
 
         <!-- 2.42.0 is the last release that runs on JDK 17. -->
@@ -565,7 +566,7 @@
                         <excludedGroups>${its.excluded}</excludedGroups>
                         <forkCount>${its.forks}</forkCount>
                         <!-- On every machine the same classes run side by side. -->
-                        <runOrder>alphabetical</runOrder>
+                        <runOrder>${its.order}</runOrder>
                         <!-- Classes, not the jar: a repackaged jar hides them under BOOT-INF. -->
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     </configuration>

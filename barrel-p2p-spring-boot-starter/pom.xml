@@ -390,5 +390,12 @@
                 </plugins>
             </build>
         </profile>
+        <profile>
+            <!-- DatabaseOperationsIT takes longest and mostly waits, so it starts early. -->
+            <id>long</id>
+            <properties>
+                <its.order>reversealphabetical</its.order>
+            </properties>
+        </profile>
     </profiles>
 </project>
