@@ -395,6 +395,7 @@
             <id>long</id>
             <properties>
                 <its.order>reversealphabetical</its.order>
+                <its.forks>3</its.forks>
             </properties>
         </profile>
     </profiles>
