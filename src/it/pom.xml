@@ -17,6 +17,8 @@
 
     <properties>
         <it.directory>${project.basedir}/../../target/it</it.directory>
+        <!-- Each project waits for nodes and for files much of the time. -->
+        <invoker.parallelThreads>2</invoker.parallelThreads>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
@@ -64,8 +66,6 @@
                     <!-- A build that takes seconds is over before the better compiler pays. -->
                     <mavenOpts>${jvm.light}</mavenOpts>
                     <streamLogs>false</streamLogs>
-                    <!-- Each waits for nodes and for files much of the time. -->
-                    <parallelThreads>2</parallelThreads>
                     <showErrors>true</showErrors>
                 </configuration>
                 <executions>
@@ -81,6 +81,13 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- The short projects also wait for downloads. -->
+            <id>long</id>
+            <properties>
+                <invoker.parallelThreads>3</invoker.parallelThreads>
+            </properties>
+        </profile>
         <profile>
             <!-- The projects beside other libraries, or with other versions, other runtimes and Gradle, in place of those that CI runs. -->
             <id>pre-release</id>
