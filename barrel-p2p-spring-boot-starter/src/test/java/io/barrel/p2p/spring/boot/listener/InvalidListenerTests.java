@@ -69,7 +69,6 @@ class InvalidListenerTests {
     @MethodSource("invalid")
     void methodThatCannotBeAListenerStopsTheStart(Class<?> bean, String problem, String remedy) {
         runner.withBean("broken", bean).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure).hasMessageContaining(problem).hasMessageContaining("of bean 'broken'");
                 assertThat(failure.remedy()).contains(remedy);
@@ -82,7 +81,6 @@ class InvalidListenerTests {
         ApplicationContextRunner typed = runner.withBean("typed", Typed.class);
         typed.run(context -> assertThat(context).hasNotFailed());
         typed.withClassLoader(new FilteredClassLoader(JsonMapper.class)).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure)
                         .hasMessageContaining("Typed.on of bean 'typed' takes a java.util.Map")
@@ -99,7 +97,6 @@ class InvalidListenerTests {
                     .withBean(BeanNameAutoProxyCreator.class, () -> P2pListenerTests.proxies(bean == Hidden.class))
                     .withBean("proxied", bean)
                     .run(context -> {
-                        assertThat(context).hasFailed();
                         assertThat(context.getStartupFailure())
                                 .isInstanceOf(InvalidMethodException.class)
                                 .hasMessageContaining(".on of bean 'proxied' cannot be called")

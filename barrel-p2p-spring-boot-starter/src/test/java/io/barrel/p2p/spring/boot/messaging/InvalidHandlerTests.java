@@ -58,7 +58,6 @@ class InvalidHandlerTests {
     @MethodSource("invalid")
     void methodThatCannotBeAHandlerStopsTheStart(Class<?> bean, String problem, String remedy) {
         runner.withBean("broken", bean).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure)
                         .hasMessageStartingWith("The @P2pHandler method ")
@@ -72,7 +71,6 @@ class InvalidHandlerTests {
     @Test
     void twoBeansCannotHandleOneAddress() {
         runner.withBean("one", Typed.class).withBean("other", Typed.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure())
                     .isInstanceOf(InvalidMethodException.class)
                     .hasMessageContaining("of bean 'one'")
@@ -85,7 +83,6 @@ class InvalidHandlerTests {
         ApplicationContextRunner typed = runner.withBean("typed", Typed.class);
         typed.run(context -> assertThat(context).hasNotFailed());
         typed.withClassLoader(new FilteredClassLoader(JsonMapper.class)).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure())
                     .isInstanceOf(InvalidMethodException.class)
                     .hasMessageContaining("Typed.on of bean 'typed'")
@@ -99,7 +96,6 @@ class InvalidHandlerTests {
         runner.withBean(PayloadConverter.class, () -> (payload, type) -> Map.of())
                 .withBean("typed", Typed.class)
                 .run(context -> {
-                    assertThat(context).hasFailed();
                     assertThat(context.getStartupFailure())
                             .isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                                 assertThat(failure).hasMessageContaining("there is no PayloadWriter that can write it");

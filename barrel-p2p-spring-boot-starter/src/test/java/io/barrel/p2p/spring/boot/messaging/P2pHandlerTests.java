@@ -168,7 +168,6 @@ class P2pHandlerTests {
     void contextThatCannotRegisterOneHandlerLeavesNone() {
         mock.handlers.put("text", message -> CompletableFuture.completedStage(ByteBuffer.allocate(0)));
         runner.withBean(Forms.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure())
                     .rootCause()
                     .isInstanceOf(IllegalStateException.class)

@@ -144,7 +144,6 @@ class ScheduledMethodTests {
         runner.withUserConfiguration(Asynchronous.class)
                 .withBean("broken", bean)
                 .run(context -> {
-                    assertThat(context).hasFailed();
                     assertThat(context.getStartupFailure())
                             .isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                                 assertThat(failure)
@@ -158,7 +157,6 @@ class ScheduledMethodTests {
     @Test
     void nameThatIsTakenStopsTheStart() {
         runner.withBean("one", Jobs.class).withBean("other", Jobs.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure())
                     .hasMessageContaining("of bean 'one'")
                     .hasMessageContaining("of bean 'other'");
@@ -166,7 +164,6 @@ class ScheduledMethodTests {
         declared.put(
                 "often", new Declared(Recurrence.every(Duration.ofHours(1)), JobOptions.DEFAULT, occurrence -> {}));
         runner.withBean(Jobs.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).hasStackTraceContaining("This node already has a job often");
         });
     }

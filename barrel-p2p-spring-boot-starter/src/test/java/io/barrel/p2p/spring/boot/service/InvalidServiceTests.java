@@ -64,7 +64,6 @@ class InvalidServiceTests {
     @MethodSource("invalid")
     void beanThatCannotBeAServiceStopsTheStart(Class<?> bean, String problem, String remedy) {
         runner.withBean("broken", bean).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure.problem())
                         .startsWith("The @P2pService bean 'broken' ")
@@ -77,7 +76,6 @@ class InvalidServiceTests {
     @Test
     void nodeOffersAServiceOnce() {
         runner.withBean("one", Fine.class).withBean("other", Fine.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure())
                     .isInstanceOf(InvalidMethodException.class)
                     .hasMessageStartingWith(
@@ -91,7 +89,6 @@ class InvalidServiceTests {
     void serviceThatIsOfferedAlreadyStopsTheStart() {
         mock.node.services().register("fine", Map.of(), message -> CompletableFuture.failedStage(new AssertionError()));
         runner.withBean("fine", Fine.class).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).rootCause().hasMessage("fine is offered");
         });
     }

@@ -159,7 +159,6 @@ class MethodKindsTests {
     @ValueSource(classes = {OfARequest.class, OfASession.class, WithoutAProxy.class, OfferedPerRequest.class})
     void beanOfARequestOrSessionStopsTheStart(Class<?> bean) {
         web.withUserConfiguration(bean).run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure).hasMessageContaining(".greet of bean").hasMessageContaining("scope");
                 assertThat(failure.remedy()).contains("singleton");
@@ -267,7 +266,6 @@ class MethodKindsTests {
 
     private static void assertThatStartFails(ApplicationContextRunner application, String problem, String remedy) {
         application.run(context -> {
-            assertThat(context).hasFailed();
             assertThat(context.getStartupFailure()).isInstanceOfSatisfying(InvalidMethodException.class, failure -> {
                 assertThat(failure).hasMessageContaining(problem);
                 assertThat(failure.remedy()).contains(remedy);
