@@ -3,8 +3,14 @@ package io.barrel.p2p.internal.protocol.replica;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -48,5 +54,16 @@ public final class StandaloneReplica {
         state.handle(new SyncInput.Started(), 0);
         state.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE), 0);
         return state;
+    }
+
+    /** A started replica of jobs and reminders, which adds its outputs to the list. */
+    public static ScheduleReplica schedules(int threads, StatePorts ports, ClaimReplica claims, List<Object> outputs) {
+        return started(new ScheduleReplica(
+                ScheduleConfig.builder().threads(threads).build(),
+                ReplicaConfig.DEFAULT,
+                ports,
+                ports(ports),
+                claims.view(),
+                new RecordingEffects<>(outputs::add)));
     }
 }

@@ -36,7 +36,6 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -72,13 +71,7 @@ class ReminderSchedulerFuzzTests extends FuzzedState {
                 ReplicaConfig.DEFAULT,
                 ports,
                 new RecordingEffects<>(output -> {}));
-        ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
-                ScheduleConfig.builder().threads(THREADS).build(),
-                ReplicaConfig.DEFAULT,
-                ports,
-                StandaloneReplica.ports(ports),
-                claims.view(),
-                new RecordingEffects<>(outputs::add)));
+        ScheduleReplica replica = StandaloneReplica.schedules(THREADS, ports, claims, outputs);
         while (random.hasMore()) {
             advanceClocks(random);
             claims.handle(new StateInput.WakeUp(), now);

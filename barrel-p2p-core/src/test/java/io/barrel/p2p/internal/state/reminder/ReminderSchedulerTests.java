@@ -27,7 +27,6 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersUnattended;
-import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -60,13 +59,7 @@ class ReminderSchedulerTests {
             ReplicaConfig.DEFAULT,
             ports,
             new RecordingEffects<>(output -> {}));
-    private final ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
-            ScheduleConfig.builder().threads(2).build(),
-            ReplicaConfig.DEFAULT,
-            ports,
-            StandaloneReplica.ports(ports),
-            claims.view(),
-            new RecordingEffects<>(outputs::add)));
+    private final ScheduleReplica replica = StandaloneReplica.schedules(2, ports, claims, outputs);
 
     private long wall() {
         reads++;

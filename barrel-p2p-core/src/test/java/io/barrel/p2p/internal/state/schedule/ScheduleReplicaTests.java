@@ -36,7 +36,6 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
-import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -82,13 +81,7 @@ class ScheduleReplicaTests {
             ReplicaConfig.DEFAULT,
             ports,
             new RecordingEffects<>(output -> {}));
-    private final ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
-            ScheduleConfig.builder().threads(1).build(),
-            ReplicaConfig.DEFAULT,
-            ports,
-            StandaloneReplica.ports(ports),
-            claims.view(),
-            new RecordingEffects<>(outputs::add)));
+    private final ScheduleReplica replica = StandaloneReplica.schedules(1, ports, claims, outputs);
 
     private long wall() {
         return EPOCH + now;
