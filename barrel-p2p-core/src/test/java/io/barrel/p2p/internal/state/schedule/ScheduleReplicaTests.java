@@ -37,6 +37,10 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.schedule.JobOperationException.Reason;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.job.JobOperations;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,6 +154,19 @@ class ScheduleReplicaTests {
                         .startsWith("java.lang.IllegalStateException: xxx")
                         .hasSize(201));
         assertThat(runs.get(1).error()).isEmpty();
+    }
+
+    @Test
+    void pauseIsRefusedIfANodeWouldIgnoreIt() {
+        have("a");
+        // Release 2 takes part with priority 0.
+        ClaimOptions outdated = new ClaimOptions(1, ClaimOptions.Placement.SPREAD, false, 0, false, 1, 0);
+        claims.handle(new StateInput.Execute(new ClaimCommand.Enter("job:a", outdated, false)), now);
+        ScheduleCommand pause = new ScheduleCommand.Operate("a", JobOperations.Operation.PAUSE);
+
+        handle(new StateInput.Execute(pause));
+
+        assertThat(outputs).contains(new StateOutput.CommandCompleted(pause, Reason.EARLIER_RELEASE.answer()));
     }
 
     @Test
