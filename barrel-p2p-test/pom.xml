@@ -122,10 +122,13 @@
             </properties>
         </profile>
         <profile>
-            <!-- Five times the seeds, and all fault tests on each QUIC codec alone; in other builds their clusters mix the two. -->
+            <!-- Five times the seeds, longer faults, and the network faults on each QUIC codec alone; other clusters mix the two. -->
             <id>pre-release</id>
             <properties>
                 <tests.jvm>-XX:+UseSerialGC ${jvm.pages} -Dsim.scale=5</tests.jvm>
+                <its.included/>
+                <its.jvm>-Dfaults.seconds=10 -Dfaults.restarts=5</its.jvm>
+                <its.any-codec>DiskFaultsIT,DnsDiscoveryIT,RestartOfAllIT</its.any-codec>
             </properties>
             <build>
                 <plugins>
@@ -133,13 +136,23 @@
                         <artifactId>maven-failsafe-plugin</artifactId>
                         <executions>
                             <execution>
+                                <id>default</id>
+                                <configuration>
+                                    <includes>
+                                        <include>${its.any-codec}</include>
+                                    </includes>
+                                </configuration>
+                            </execution>
+                            <execution>
                                 <id>faults-on-incubator</id>
                                 <goals>
                                     <goal>integration-test</goal>
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
-                                    <groups combine.self="override"/>
+                                    <excludes>
+                                        <exclude>${its.any-codec}</exclude>
+                                    </excludes>
                                     <systemPropertyVariables>
                                         <faults.codec>incubator</faults.codec>
                                     </systemPropertyVariables>
@@ -154,7 +167,9 @@
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
-                                    <groups combine.self="override"/>
+                                    <excludes>
+                                        <exclude>${its.any-codec}</exclude>
+                                    </excludes>
                                     <systemPropertyVariables>
                                         <faults.codec>netty</faults.codec>
                                     </systemPropertyVariables>
