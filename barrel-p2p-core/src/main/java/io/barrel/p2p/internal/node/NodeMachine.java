@@ -411,7 +411,8 @@ public final class NodeMachine {
     }
 
     private void onRosterChanged(NodeId node) {
-        states.onRosterChanged(node, roster().view().member(node).orElse(null), time.clock().millis());
+        states.onRosterChanged(
+                node, roster().view().member(node).orElse(null), time.clock().millis());
     }
 
     private void apply(StateOutput output) {

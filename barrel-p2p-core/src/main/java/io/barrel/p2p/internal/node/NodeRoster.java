@@ -53,7 +53,8 @@ final class NodeRoster {
                 time.clock().pauses(),
                 context.ports.random(),
                 context.effects.nested(
-                        (to, message) -> new ReplicaFrame(ROSTER, message, time.clock().wallMillis()),
+                        (to, message) ->
+                                new ReplicaFrame(ROSTER, message, time.clock().wallMillis()),
                         timer -> timer,
                         this::apply));
     }

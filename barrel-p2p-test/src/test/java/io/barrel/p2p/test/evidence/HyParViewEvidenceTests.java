@@ -2,12 +2,9 @@ package io.barrel.p2p.test.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.test.OverlayGraph;
-import io.barrel.p2p.test.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +85,6 @@ class HyParViewEvidenceTests {
     private static int cycles(int seconds) {
         return seconds < 0 ? -1 : (int) Math.ceil((double) seconds / MassFailure.CYCLE.toSeconds());
     }
-
 
     private void plot(List<MassFailure> failures) throws IOException {
         Plot course =

@@ -276,7 +276,6 @@ class RosterEvidenceTests {
                 .sum();
     }
 
-
     private static long percentile(List<Long> sorted, int percent) {
         return sorted.isEmpty() ? -1 : sorted.get((int) Math.ceil(percent / 100.0 * sorted.size()) - 1);
     }

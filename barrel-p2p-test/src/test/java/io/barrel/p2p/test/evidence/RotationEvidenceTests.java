@@ -42,13 +42,14 @@ class RotationEvidenceTests {
                 .config(HyParViewConfig.DEFAULT.withRotatePeriod(period))
                 .joinedThrough(first());
         double averagePath = 0;
-for (int minute = 1; minute <= 1 + MINUTES; minute += STEP) {
-cluster.settle(Duration.ofMinutes(minute == 1 ? 1 : STEP));
+        for (int minute = 1; minute <= 1 + MINUTES; minute += STEP) {
+            cluster.settle(Duration.ofMinutes(minute == 1 ? 1 : STEP));
             OverlayGraph graph = cluster.overlay();
             averagePath = graph.averagePath(graph.sample(100, new SplittableRandom(1)));
             table.add(
                     name,
-                    minute, averagePath,
+                    minute,
+                    averagePath,
                     Floods.through(graph, 100).maxHops(),
                     graph.clusteringCoefficient(),
                     graph.components().size());

@@ -236,8 +236,7 @@ final class RunningLocks implements LockContext {
     public boolean isPresent(NodeId member) {
         return services.roster()
                 .member(member)
-                .filter(member ->
-                        member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
+                .filter(member -> member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
                 .isPresent();
     }
 

@@ -73,7 +73,11 @@ final class RawPeer implements AutoCloseable {
     /** Receives datagrams of any size, so that lost path MTU probes do not occupy the congestion window of a node. */
     @SuppressWarnings("deprecation") // as in UdpSocket
     private Bootstrap udp(ChannelHandler codec) {
-        return new Bootstrap().group(group).channel(NioDatagramChannel.class).option(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(65_535)).handler(codec);
+        return new Bootstrap()
+                .group(group)
+                .channel(NioDatagramChannel.class)
+                .option(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(65_535))
+                .handler(codec);
     }
 
     @SuppressWarnings("deprecation") // as in UdpSocket

@@ -4,7 +4,6 @@ import static io.barrel.p2p.internal.io.quic.LoadAttackFixture.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.framing.Limits;
-import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.wire.AuthFailure;
 import io.netty.incubator.codec.quic.QuicStreamType;
@@ -95,7 +94,9 @@ class StreamAttackTests {
             opened += batch;
             double expected = before + opened;
             eventually()
-                    .until(() -> !fixture.isLinked(member.name) || (fixture.count("streams.preamble.dropped") >= expected && member.connection.allowedStreams() > 0));
+                    .until(() -> !fixture.isLinked(member.name)
+                            || (fixture.count("streams.preamble.dropped") >= expected
+                                    && member.connection.allowedStreams() > 0));
         }
 
         assertThat(fixture.count("streams.preamble.dropped") - before).isBetween(257.0, 257.0 + BATCH);

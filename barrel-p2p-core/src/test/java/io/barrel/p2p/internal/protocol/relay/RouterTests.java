@@ -159,8 +159,7 @@ class RouterTests {
         net.find("a", "b");
         net.feed(
                 node("r"),
-                router -> router.onRequest(
-                        node("a"), new RelayMessage.Request(7, node("c"), 5, List.of(node("a")))));
+                router -> router.onRequest(node("a"), new RelayMessage.Request(7, node("c"), 5, List.of(node("a")))));
 
         assertThat(net.dropped).containsExactly(node("a"));
         assertThat(net.sent).contains(new RelayMessage.Reply(7, false, List.of(node("a"), node("r"))));

@@ -118,8 +118,8 @@ class RosterLifecycleTests extends RosterFixture {
         self.handle(RosterReplica::leave);
         MemberEntry announced = RosterNet.alive("self", self.incarnation, 7)
                 .with(MemberStatus.DEAD, EPOCH, A, SuspicionReason.LINK_LOST);
-        self.handle(roster -> roster.onReceived(
-                NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
+        self.handle(roster ->
+                roster.onReceived(NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
         self.outputs.clear();
         self.handle(RosterReplica::start);
         assertThat(localEntry().refutation()).isEqualTo(8);
@@ -136,8 +136,8 @@ class RosterLifecycleTests extends RosterFixture {
         millis(6_000);
         assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
         back();
-        self.handle(roster -> roster.onReceived(
-                NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(suspect(A))))));
+        self.handle(roster ->
+                roster.onReceived(NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(suspect(A))))));
         self.handle(roster -> roster.onProbeEnded(X, true));
         assertThat(self.status(X)).isEqualTo(MemberStatus.SUSPECT);
         millis(10_000);

@@ -45,10 +45,8 @@ class ServiceReplicaFuzzTests extends FuzzedState {
 
     private void play(FuzzedRandom random) {
         roster.put(SELF, new MemberLiveness(INCARNATION, true, false));
-        ServiceReplica replica = new ServiceReplica(
-                ReplicaConfig.DEFAULT,
-                ports(random),
-                new RecordingEffects<>(outputs::add));
+        ServiceReplica replica =
+                new ServiceReplica(ReplicaConfig.DEFAULT, ports(random), new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             wall += random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;

@@ -22,11 +22,7 @@ import org.slf4j.LoggerFactory;
  * @param isOrdered as {@link P2pService#ordered}
  */
 record ExportedService(
-        String bean,
-        Map<String, String> metadata,
-        String text,
-        Map<Signature, Method> methods,
-        boolean isOrdered)
+        String bean, Map<String, String> metadata, String text, Map<Signature, Method> methods, boolean isOrdered)
         implements MessageHandler {
 
     private static final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pService.class));

@@ -267,7 +267,8 @@ class ExactlyOnceJobIT {
         Job job = app.job(due -> app.write("never"));
         open.add(0, pool.getConnection());
         FutureTask<Boolean> run = inBackground(job);
-        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
 
         app.admission.onStopping();
 

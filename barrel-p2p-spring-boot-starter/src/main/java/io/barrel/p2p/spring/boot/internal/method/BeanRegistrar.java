@@ -119,8 +119,8 @@ public abstract class BeanRegistrar
             IgnoredConfiguration.report(
                     beans,
                     name,
-                    "@" + annotation.getSimpleName() + " has no effect on " + name
-                            + " of a child context: " + e.getMessage(),
+                    "@" + annotation.getSimpleName() + " has no effect on " + name + " of a child context: "
+                            + e.getMessage(),
                     "Remove one of the two, or give it another name.");
         }
     }
