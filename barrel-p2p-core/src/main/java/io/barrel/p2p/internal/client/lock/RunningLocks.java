@@ -236,7 +236,7 @@ final class RunningLocks implements LockContext {
     public boolean isPresent(NodeId member) {
         return services.roster()
                 .member(member)
-                .filter(member -> member.status() == MemberStatus.ALIVE || member.status() == MemberStatus.SUSPECT)
+                .filter(known -> known.status() == MemberStatus.ALIVE || known.status() == MemberStatus.SUSPECT)
                 .isPresent();
     }
 
