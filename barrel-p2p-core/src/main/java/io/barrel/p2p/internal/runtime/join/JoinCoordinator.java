@@ -243,7 +243,7 @@ public final class JoinCoordinator {
         Predicate<Contact> skipped = contact -> except.stream()
                 .anyMatch(peer ->
                         peer.address().equals(contact.address()) || peer.node().equals(contact.node()));
-        finder.find(source, skipped, reached::accept, tried -> reached.accept(null));
+        finder.find(source, skipped, reached, tried -> reached.accept(null));
     }
 
     /** Dials a contact that may be gone and reports whether it answered; joins through it if it did. */
