@@ -398,5 +398,12 @@
                 <its.forks>3</its.forks>
             </properties>
         </profile>
+        <profile>
+            <!-- Simulated days run long enough for the optimizing compiler. -->
+            <id>pre-release</id>
+            <properties>
+                <tests.jvm>-XX:+UseSerialGC ${jvm.pages}</tests.jvm>
+            </properties>
+        </profile>
     </profiles>
 </project>
