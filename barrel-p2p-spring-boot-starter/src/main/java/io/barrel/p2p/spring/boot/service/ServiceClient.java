@@ -30,7 +30,7 @@ final class ServiceClient implements InvocationHandler {
      *
      * @param type name of its interface, for {@code toString()}
      * @param request calls the service
-     * @param cast sends a message without a reply to the service
+     * @param registry sends the messages without a reply
      */
     ServiceClient(
             String type,

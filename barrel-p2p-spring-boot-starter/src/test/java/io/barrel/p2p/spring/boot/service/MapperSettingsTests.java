@@ -142,7 +142,7 @@ class MapperSettingsTests {
         JsonCalls service = new JsonCalls(called);
         List<Order> more = List.of(ORDER);
 
-        JsonCalls.Call call = service.read(client.call(PUT, new Object[] {ORDER, more}));
+        JsonCalls.Call call = CallEnvelope.read(client.call(PUT, new Object[] {ORDER, more}));
         assertThat(call.method()).isEqualTo("put");
         assertThat(service.argument(call, 0, PUT.parameters().get(0))).isEqualTo(ORDER);
         assertThat(service.argument(call, 1, PUT.parameters().get(1))).isEqualTo(more);
@@ -184,8 +184,7 @@ class MapperSettingsTests {
                 JsonMapper.builder().disable(MapperFeature.USE_ANNOTATIONS).build();
         Customer customer = new Customer("Ada");
 
-        JsonCalls.Call call =
-                new JsonCalls(PLAIN).read(new JsonCalls(mapper).call(PUT, new Object[] {customer, List.of()}));
+        JsonCalls.Call call = CallEnvelope.read(new JsonCalls(mapper).call(PUT, new Object[] {customer, List.of()}));
 
         assertThat(new JsonCalls(PLAIN).argument(call, 0, Customer.class)).isEqualTo(customer);
         assertThat(new JsonCalls(mapper).argument(call, 0, Customer.class)).isEqualTo(customer);
@@ -205,7 +204,7 @@ class MapperSettingsTests {
 
         assertThat(UTF_8.decode(call.duplicate()).toString().replaceAll("\\s", ""))
                 .isEqualTo("{\"method\":\"put\",\"arguments\":[{\"FULL_NAME\":\"Ada\"},[]]}");
-        assertThat(new JsonCalls(PLAIN).read(call).method()).isEqualTo("put");
+        assertThat(CallEnvelope.read(call).method()).isEqualTo("put");
     }
 
     @Test
