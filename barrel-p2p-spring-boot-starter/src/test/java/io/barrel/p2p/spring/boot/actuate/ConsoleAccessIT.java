@@ -152,7 +152,7 @@ class ConsoleAccessIT extends InBrowserTest {
         try (Site other = new Site(form)) {
             browser().open(other.address());
             browser().find(By.tagName("button")).click();
-            awaitPage(() -> assertThat(browser().text("body")).contains("CSRF token"));
+            awaitPage(() -> assertThat(browser().text("body")).contains("status=403"));
         }
 
         assertThat(guarded().info().fingerprint()).isEqualTo(before);

@@ -64,7 +64,9 @@ class ConsoleBalancerIT extends InBrowserTest {
     @AfterEach
     void leave() {
         page().leave();
-        assertThat(browser().complaints()).allMatch(text -> text.matches(".*status of (409|421|504).*"));
+        // The open row of the deleted job may be polled once more.
+        assertThat(browser().complaints())
+                .allMatch(text -> text.matches(".*(status of (409|421|504)|name=old.*status of 404).*"));
     }
 
     @AfterAll
