@@ -109,7 +109,7 @@ class DrawingIT extends InBrowserTest {
         browser().find(By.cssSelector(".node[data-node='orders@two'] circle")).click();
 
         awaitPage(() -> assertThat(browser().run("return location.href"))
-                .hasToString(cluster().page() + "?1"));
+                .hasToString(cluster().page() + "?member=1&onNode=orders%40two"));
         awaitPage(() -> assertThat(page().status()).isEqualTo("Live"));
     }
 

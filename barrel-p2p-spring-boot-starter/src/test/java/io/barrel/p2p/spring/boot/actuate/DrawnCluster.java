@@ -36,9 +36,12 @@ final class DrawnCluster implements AutoCloseable {
         server.start();
     }
 
-    /** From now on these are the members. */
+    /** From now on these are the members, and the node reports no problem. */
     void is(List<String> members) {
         names = List.copyOf(members);
+        problems = List.of();
+        advice = List.of();
+        acknowledged = List.of();
     }
 
     void acknowledgesAll() {
@@ -200,7 +203,7 @@ final class DrawnCluster implements AutoCloseable {
                     Map.of(),
                     "since",
                     TIME));
-            member.put("console", page() + "?" + members.size());
+            member.put("console", page() + "?member=" + members.size());
             members.add(member);
         }
         return members;
