@@ -66,7 +66,13 @@ public final class Starts {
             Path log = settings.output().resolveSibling("start.log");
             ProcessBuilder without = command(plain, work.path().resolve("without"), log, archived);
             ProcessBuilder with = command(all, work.path().resolve("with"), log, archived);
-            return Comparison.measure(figures, time -> start(without, log), time -> start(with, log), settings);
+            List<Comparison> results =
+                    Comparison.measure(figures, time -> start(without, log), time -> start(with, log), settings);
+            if (!Files.exists(work.path().resolve("with/data"))
+                    || Files.exists(work.path().resolve("without/data"))) {
+                throw new IllegalStateException("Only the application with the starter must run a node; see " + log);
+            }
+            return results;
         }
     }
 

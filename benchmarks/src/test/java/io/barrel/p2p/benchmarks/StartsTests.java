@@ -3,7 +3,6 @@ package io.barrel.p2p.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,9 +25,8 @@ class StartsTests {
     @Test
     @Tag("pre-release")
     void nodeStartsInOneOfThem(@TempDir Path directory) throws IOException, InterruptedException {
-        Starts.run(new Settings(0, Duration.ZERO, Duration.ZERO, directory.resolve("start.md")), false);
+        Settings settings = new Settings(0, Duration.ZERO, Duration.ZERO, directory.resolve("start.md"));
 
-        assertThat(Files.readString(directory.resolve("start.log")))
-                .containsOnlyOnce("cookie is the well-known default");
+        assertThat(Starts.run(settings, false)).hasSize(2);
     }
 }
