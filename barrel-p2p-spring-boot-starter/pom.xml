@@ -17,8 +17,6 @@
         <automatic.module.name>io.barrel.p2p.spring</automatic.module.name>
         <!-- The tests start many applications, which takes half the processor time with these. -->
         <its.jvm>${jvm.light}</its.jvm>
-        <!-- Most of them wait, and start applications on one thread. -->
-        <tests.forks>3</tests.forks>
     </properties>
 
     <dependencies>
@@ -396,6 +394,8 @@
             <properties>
                 <its.order>reversealphabetical</its.order>
                 <its.forks>3</its.forks>
+                <!-- Most of them wait, and start applications on one thread. -->
+                <tests.forks>3</tests.forks>
             </properties>
         </profile>
         <profile>

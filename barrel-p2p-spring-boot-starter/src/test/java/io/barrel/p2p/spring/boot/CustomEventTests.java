@@ -16,6 +16,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.MockedConstruction;
@@ -23,6 +24,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.event.EventListener;
 
 /** A replicated state publishes its own event to the application, which no other class needs to know. */
+@Tag("long")
 class CustomEventTests {
 
     private static final Tide TIDE = new Tide("high");

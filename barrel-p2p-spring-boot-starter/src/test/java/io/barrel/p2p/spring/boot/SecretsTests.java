@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Whatever a node does, and however much it logs, it never reveals its secrets. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class SecretsTests {
 
     private static final String COOKIE = "a-cookie-that-nobody-may-see";

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HandoffFutureTests {
@@ -140,6 +141,7 @@ class HandoffFutureTests {
 
     /** The completion comes at any moment of a wait that ends, or of the next one. */
     @Test
+    @Tag("long")
     void completionIsRunOnce() {
         for (int i = 0; i < 20_000; i++) {
             HandoffFuture<Integer> raced = new HandoffFuture<>(0);

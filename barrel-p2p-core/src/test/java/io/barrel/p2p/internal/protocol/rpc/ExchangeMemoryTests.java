@@ -28,6 +28,7 @@ class ExchangeMemoryTests {
     private final Node b = net.add("b", MessagingConfig.DEFAULT, new NodeMemory(0));
 
     @Property(tries = 50)
+    @Tag("long")
     void allMemoryIsReleasedAfterPeersDisconnectMidway(Inputs inputs) {
         long seed = inputs.nextLong();
         ExchangeNet storm = new ExchangeNet(seed);

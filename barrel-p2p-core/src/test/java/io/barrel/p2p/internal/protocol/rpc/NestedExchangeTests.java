@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Handlers that ask others: whichever node asks which, none waits forever, and what one sends keeps its order. */
@@ -173,6 +174,7 @@ class NestedExchangeTests {
     }
 
     @Property(tries = 100)
+    @Tag("long")
     void nestedRequestsNeverDeadlock(Inputs inputs) {
         long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);

@@ -6,6 +6,7 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -14,6 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
 /** Training ({@code spring.context.exit=onRefresh}) ends the JVM in {@link DefaultLifecycleProcessor#onRefresh}. */
+@Tag("long")
 class TrainingRunTests {
 
     @Test

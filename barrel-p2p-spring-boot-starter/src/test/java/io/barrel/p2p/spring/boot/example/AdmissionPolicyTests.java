@@ -15,12 +15,14 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/admission-policy.md says, with the text of the page itself. */
+@Tag("long")
 class AdmissionPolicyTests {
 
     private static final String PAGE = "how-to/admission-policy.md";

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -20,6 +21,7 @@ import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 
 /** Does what docs/how-to/caches.md says, with the class that it shows. */
+@Tag("long")
 class CachesPageTests {
 
     @Test

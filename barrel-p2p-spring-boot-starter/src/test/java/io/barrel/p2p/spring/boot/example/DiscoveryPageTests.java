@@ -17,11 +17,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/discovery.md says, with the text of the page itself. */
+@Tag("long")
 class DiscoveryPageTests {
 
     private static final String PAGE = "how-to/discovery.md";

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Does what docs/getting-started.md says, with the text of the page itself. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class GettingStartedTests {
 
     private static final String PAGE = "getting-started.md";

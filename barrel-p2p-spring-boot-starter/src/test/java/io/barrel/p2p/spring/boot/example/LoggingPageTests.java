@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The structured format of docs/how-to/logging.md works with the keys that the core and the starter log. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class LoggingPageTests {
 
     private static final List<String> SOURCES = List.of("src/main/java", "../barrel-p2p-core/src/main/java");

@@ -10,11 +10,13 @@ import io.barrel.p2p.spring.boot.map.P2pMaps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/maps.md says, with the class that it shows. */
+@Tag("long")
 class MapsPageTests {
 
     @Test

@@ -14,11 +14,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/messages.md says, with the text of the page itself. */
+@Tag("long")
 class MessagesPageTests {
 
     private static final String PAGE = "how-to/messages.md";

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.springframework.cache.annotation.EnableCaching;
 
 /** Runs the class that README.md shows on two nodes. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class ReadmeTests {
 
     @Test

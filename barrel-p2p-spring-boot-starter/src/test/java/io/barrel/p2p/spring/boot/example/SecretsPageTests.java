@@ -21,11 +21,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the files docs/how-to/secrets.md lists, and their modes, against a running node, and runs its commands. */
 @Requires(HostFeature.POSIX_MODES)
+@Tag("long")
 class SecretsPageTests {
 
     private static final String PAGE = "how-to/secrets.md";

@@ -15,11 +15,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/services.md says, with the text of the page itself. */
+@Tag("long")
 class ServicesPageTests {
 
     private static final String PAGE = "how-to/services.md";

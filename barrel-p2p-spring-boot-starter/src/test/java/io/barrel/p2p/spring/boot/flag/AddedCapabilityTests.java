@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** A capability appears wherever the others do, with nothing changed but what it brings itself. */
+@Tag("long")
 class AddedCapabilityTests {
 
     private final HttpClient client = HttpClient.newHttpClient();
