@@ -18,6 +18,7 @@ import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+import org.springframework.web.socket.config.annotation.WebSocketTransportRegistration;
 import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 
 /** An application with STOMP. A client names its user in the query of the handshake. */
@@ -62,6 +63,12 @@ class Chat implements WebSocketMessageBrokerConfigurer {
     @Override
     public void configureClientInboundChannel(ChannelRegistration channel) {
         channel.executor(new SyncTaskExecutor());
+    }
+
+    /** By default, Spring disconnects a client that falls 512 KiB behind in a burst. */
+    @Override
+    public void configureWebSocketTransport(WebSocketTransportRegistration transport) {
+        transport.setSendBufferSizeLimit(16 << 20);
     }
 
     @Override
