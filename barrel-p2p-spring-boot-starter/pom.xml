@@ -393,7 +393,6 @@
             <id>long</id>
             <properties>
                 <its.order>reversealphabetical</its.order>
-                <its.forks>3</its.forks>
                 <!-- Most of them wait, and start applications on one thread. -->
                 <tests.forks>3</tests.forks>
             </properties>

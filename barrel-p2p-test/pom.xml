@@ -117,8 +117,6 @@
             <id>long</id>
             <properties>
                 <tests.jvm>-XX:+UseSerialGC ${jvm.pages}</tests.jvm>
-                <!-- The tests on real sockets mostly wait. -->
-                <tests.forks>3</tests.forks>
             </properties>
         </profile>
         <profile>
