@@ -22,13 +22,13 @@ public interface RelayEffects extends IoEffects<ProtocolMessage, ProtocolTimer> 
         CAST
     }
 
-    /** Links to a node over others; {@code failure} says why it cannot be dialled, if that was found out just now. */
+    /** Opens a relayed link. {@code failure} is the error of the direct dial, or null if none was attempted. */
     void connectOver(Peer peer, Route route, @Nullable String failure);
 
     /** Dials a node directly that is linked over others. */
     void renew(NodeId peer);
 
-    /** Ends the link over a route that no longer works. */
+    /** Closes the relayed link that uses a broken route. */
     void abandon(Route route);
 
     /** A packet for this node came over others; the route leads back to its origin. */
