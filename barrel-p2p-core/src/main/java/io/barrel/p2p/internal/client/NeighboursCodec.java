@@ -2,8 +2,8 @@ package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.Neighbour;
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.NeighboursProto;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -61,11 +61,7 @@ final class NeighboursCodec {
     }
 
     private static NeighboursProto.NeighboursReply parse(ByteBuffer bytes) {
-        try {
-            return NeighboursProto.NeighboursReply.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a list of neighbours: " + e.getMessage(), e);
-        }
+        return Protobufs.parse("a list of neighbours", () -> NeighboursProto.NeighboursReply.parseFrom(bytes));
     }
 
     /** At least 1, because 0 means that nothing was measured. */

@@ -1,13 +1,13 @@
 package io.barrel.p2p.internal.client.lock;
 
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.LockProto;
 import io.barrel.p2p.internal.client.lock.LockRecord.Run;
 import io.barrel.p2p.internal.client.lock.LockReply.Outcome;
 import io.barrel.p2p.internal.client.lock.LockReply.TimedRecord;
 import io.barrel.p2p.internal.client.lock.LockRequest.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.internal.shaded.protobuf.Parser;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -150,11 +150,7 @@ final class LockCodec {
     }
 
     private static <T> T parse(Parser<T> parser, ByteBuffer bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a message about a lock: " + e.getMessage(), e);
-        }
+        return Protobufs.parse("a message about a lock", () -> parser.parseFrom(bytes));
     }
 
     private static <E extends Enum<E>> E constant(E[] constants, Enum<?> wire) {

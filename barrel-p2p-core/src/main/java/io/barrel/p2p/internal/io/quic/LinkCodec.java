@@ -1,9 +1,9 @@
 package io.barrel.p2p.internal.io.quic;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.LinkProto;
 import io.barrel.p2p.internal.io.link.CloseReason;
-import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -51,12 +51,8 @@ final class LinkCodec {
             throw new MalformedInputException(
                     "a link message has at most " + MAX_BYTES + " bytes, this one " + payload.remaining());
         }
-        LinkProto.LinkMessage from;
-        try {
-            from = LinkProto.LinkMessage.parseFrom(payload.duplicate());
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a link message: " + e.getMessage(), e);
-        }
+        LinkProto.LinkMessage from =
+                Protobufs.parse("a link message", () -> LinkProto.LinkMessage.parseFrom(payload.duplicate()));
         return switch (from.getBodyCase()) {
             case GOODBYE ->
                 Optional.of(new LinkMessage.Goodbye(
