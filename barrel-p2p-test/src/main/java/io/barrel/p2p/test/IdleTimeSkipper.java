@@ -32,11 +32,16 @@ final class IdleTimeSkipper {
 
     /** Does the same as {@link VirtualTime#advanceUntil}, but may skip time. */
     boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
-        if (atMost.toMillis() <= SHORT_MILLIS || nextJob() == Long.MAX_VALUE) {
+        if (atMost.toMillis() <= SHORT_MILLIS) {
             return advanceWithoutSkipping(condition, atMost.toMillis());
         }
         long end = time.wall() + atMost.toMillis();
+        boolean hadJob = nextJob() != Long.MAX_VALUE;
         boolean holds = advanceWithoutSkipping(condition, FULL_MILLIS);
+        // A job that was scheduled just before this call is listed only now.
+        if (!holds && !hadJob && nextJob() == Long.MAX_VALUE) {
+            return advanceWithoutSkipping(condition, end - time.wall());
+        }
         while (!holds && time.wall() < end) {
             skip(end);
             holds = advanceWithoutSkipping(condition, Math.min(MARGIN_MILLIS, end - time.wall()));

@@ -66,6 +66,19 @@ class InMemorySchedulesTests {
     }
 
     @Test
+    void idleTimeIsSkippedRightAfterAJobWasScheduled() {
+        try (InMemoryCluster cluster = TestCluster.inMemory(2)) {
+            cluster.nodes().forEach(node -> schedule(cluster, node));
+            cluster.advance(Duration.ofHours(4));
+            long inFourHours = cluster.memoryNetwork().bytesSent();
+
+            cluster.advance(Duration.ofHours(1));
+
+            assertThat(inFourHours).isLessThan(cluster.memoryNetwork().bytesSent() - inFourHours);
+        }
+    }
+
+    @Test
     void jobRunsLateIfAllNodesWereDownAtItsTime() {
         try (InMemoryCluster cluster = TestCluster.inMemory(2)) {
             Instant start = cluster.clock().instant();
