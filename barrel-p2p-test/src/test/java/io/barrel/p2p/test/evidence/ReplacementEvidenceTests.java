@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,16 @@ class ReplacementEvidenceTests {
                     .skip(1)
                     .mapToDouble(line -> Double.parseDouble(line.split(",", -1)[index]))
                     .toArray();
+        }
+    }
+
+    /** Code allocates more until it is compiled, which would raise the baseline and hide growth. */
+    @BeforeAll
+    static void warmUp(@TempDir Path directory) {
+        try (Rollouts rollouts = new Rollouts(directory)) {
+            for (int i = 0; i < 40; i++) {
+                rollouts.round(Rollouts.ROUND);
+            }
         }
     }
 

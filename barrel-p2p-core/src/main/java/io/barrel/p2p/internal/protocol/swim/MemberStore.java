@@ -139,7 +139,7 @@ final class MemberStore {
 
     /** Whether an accusation is so old, by a clock that is wrong, that its verdict would be forgotten at once. */
     boolean isOld(MemberEntry accusation) {
-        return policy.isOld(accusation);
+        return policy.isOld(accusation.since());
     }
 
     long digest() {

@@ -175,7 +175,7 @@ final class MemberViewUpdater {
         NodeId node = now.node();
         switch (status) {
             case ALIVE -> {
-                boolean restarted = before != null && RosterCodec.decode(before).incarnation() != now.incarnation();
+                boolean restarted = before != null && RosterCodec.incarnation(before) != now.incarnation();
                 if (was != MemberStatus.ALIVE || restarted) {
                     emit(new MemberUp(node, now.incarnation()));
                 }

@@ -96,14 +96,7 @@ public final class RosterCodec {
      */
     static MemberEntry decode(ReplicaEntry entry) {
         MemberStatus status = status(entry);
-        ByteString bytes = entry.value();
-        if (bytes == null) {
-            throw new MalformedInputException("the entry of a member must not be a tombstone");
-        }
-        if (bytes.size() > MAX_VALUE) {
-            throw new MalformedInputException("at most " + MAX_VALUE + " bytes of a member, found " + bytes.size());
-        }
-        RosterProto.MemberValue value = Protobufs.parse("a member", () -> RosterProto.MemberValue.parseFrom(bytes));
+        RosterProto.MemberValue value = value(entry);
         ByteBuffer version = entry.version().asReadOnlyByteBuffer();
         long incarnation = version.getLong();
         long refutation = Integer.toUnsignedLong(version.getInt());
@@ -129,6 +122,22 @@ public final class RosterCodec {
                 value.getVersion().isEmpty() ? null : value.getVersion(),
                 accused && value.getPortClosed(),
                 value.getPrunes());
+    }
+
+    /** Since when the member has had its status. Cheaper than {@link #decode(ReplicaEntry)}. */
+    static long since(ReplicaEntry entry) {
+        return value(entry).getSince();
+    }
+
+    private static RosterProto.MemberValue value(ReplicaEntry entry) {
+        ByteString bytes = entry.value();
+        if (bytes == null) {
+            throw new MalformedInputException("the entry of a member must not be a tombstone");
+        }
+        if (bytes.size() > MAX_VALUE) {
+            throw new MalformedInputException("at most " + MAX_VALUE + " bytes of a member, found " + bytes.size());
+        }
+        return Protobufs.parse("a member", () -> RosterProto.MemberValue.parseFrom(bytes));
     }
 
     private static Map<String, String> metadata(Map<String, String> metadata) {

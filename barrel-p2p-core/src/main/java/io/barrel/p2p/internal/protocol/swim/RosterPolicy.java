@@ -76,7 +76,7 @@ final class RosterPolicy implements ReplicaPolicy {
     private boolean isAhead(MemberEntry member, @Nullable ReplicaEntry known) {
         long latest = wallMillis.getAsLong() + maxSkewMillis;
         boolean laterIncarnation = isAhead(member.incarnation())
-                && (known == null || RosterCodec.decode(known).incarnation() < member.incarnation());
+                && (known == null || RosterCodec.incarnation(known) < member.incarnation());
         return laterIncarnation || member.since() > latest;
     }
 
@@ -109,12 +109,12 @@ final class RosterPolicy implements ReplicaPolicy {
         if (!mayExpire(entry)) {
             return false;
         }
-        MemberEntry member = RosterCodec.decode(entry);
+        long since = RosterCodec.since(entry);
+        long horizon = RosterCodec.status(entry) == MemberStatus.LEFT ? leftHorizon : deadHorizon;
         ReplicaEntry known = lookup.apply(entry);
         // News of a departure counts even if it is late: the member would stay alive otherwise.
         boolean isNews = known != null && !known.equals(entry);
-        return isOld(member)
-                || (!isNews && member.since() < (member.status() == MemberStatus.LEFT ? leftHorizon : deadHorizon));
+        return isOld(since) || (!isNews && since < horizon);
     }
 
     /** Lets all but the latest departed members expire. Nodes with the same entries choose the same. */
@@ -124,8 +124,8 @@ final class RosterPolicy implements ReplicaPolicy {
         deadHorizon = Math.min(latest, view.nthLatest(MemberStatus.DEAD, KEPT_DEAD));
     }
 
-    /** Whether an entry is older than the retention of dead members. */
-    boolean isOld(MemberEntry member) {
-        return wallMillis.getAsLong() - member.since() > retentionMillis;
+    /** Whether a status that began at that time is older than the retention of dead members. */
+    boolean isOld(long since) {
+        return wallMillis.getAsLong() - since > retentionMillis;
     }
 }

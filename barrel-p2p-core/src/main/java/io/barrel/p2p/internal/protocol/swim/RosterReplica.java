@@ -13,7 +13,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -97,7 +96,7 @@ public final class RosterReplica {
     }
 
     /** The roster for applications. Any thread. */
-    public Roster view() {
+    public RosterView view() {
         return context.view();
     }
 

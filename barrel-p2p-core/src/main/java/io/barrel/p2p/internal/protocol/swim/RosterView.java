@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The roster as other threads read it. The loop writes it one member at a time, so a change costs no more in a large
  * cluster than in a small one. A reader sees the current state of each member, or the one of a moment ago.
  */
-final class RosterView implements Roster {
+public final class RosterView implements Roster {
 
     /** How many suspicions are remembered. */
     static final int HISTORY = 256;
@@ -50,6 +50,8 @@ final class RosterView implements Roster {
         final Map<NodeId, Optional<Member>> single = new ConcurrentHashMap<>();
         volatile @Nullable List<Member> all;
     }
+
+    RosterView() {}
 
     @Nullable
     ReplicaEntry get(NodeId node) {
@@ -92,7 +94,7 @@ final class RosterView implements Roster {
         }
         long[] times = members.values().stream()
                 .filter(entry -> RosterCodec.status(entry) == status)
-                .mapToLong(entry -> RosterCodec.decode(entry).since())
+                .mapToLong(RosterCodec::since)
                 .sorted()
                 .toArray();
         return times[times.length - n];
@@ -123,6 +125,14 @@ final class RosterView implements Roster {
             known.all = all;
         }
         return all;
+    }
+
+    /** The members that are alive, in any order. Departed members, which can be many more, are not decoded. */
+    public List<Member> alive() {
+        return members.values().stream()
+                .filter(entry -> RosterCodec.status(entry) == MemberStatus.ALIVE)
+                .map(RosterView::member)
+                .toList();
     }
 
     @Override

@@ -7,11 +7,11 @@ import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -41,7 +41,7 @@ public final class JoinCoordinator {
     private final ContactFinder finder;
     private final PendingJoins joins;
     private final HyParView membership;
-    private final Roster roster;
+    private final RosterView roster;
     private final Consumer<MembershipInput> feed;
     private final ExhaustionListener exhausted;
     private final String adviceWhenAlone;
@@ -89,7 +89,7 @@ public final class JoinCoordinator {
             String adviceWhenAlone,
             ContactFinder finder,
             HyParView membership,
-            Roster roster,
+            RosterView roster,
             Consumer<MembershipInput> feed,
             ExhaustionListener exhausted) {
         this.exhausted = exhausted;
@@ -218,11 +218,9 @@ public final class JoinCoordinator {
     public void seekUnknownContact(boolean beforeSync) {
         Set<NodeId> names = new HashSet<>();
         Set<PeerAddress> addresses = new HashSet<>();
-        for (Member member : roster.members()) {
-            if (member.status() == MemberStatus.ALIVE) {
-                names.add(member.node());
-                addresses.add(member.address());
-            }
+        for (Member member : roster.alive()) {
+            names.add(member.node());
+            addresses.add(member.address());
         }
         Predicate<Contact> alreadyReached = contact -> finder.hasReached(contact.address())
                 || addresses.contains(contact.address())
