@@ -89,6 +89,7 @@
         <tests.included/>
         <tests.excluded>long,pre-release,evidence</tests.excluded>
         <tests.forks>2</tests.forks>
+        <sim.scale>1</sim.scale>
         <!-- Empty it for a measurement. -->
         <tests.jvm>${jvm.light}</tests.jvm>
         <!-- The same for the *IT. -->
@@ -386,6 +387,7 @@
                         <detectJavaApiLink>false</detectJavaApiLink>
                         <detectLinks>false</detectLinks>
                         <detectOfflineLinks>false</detectOfflineLinks>
+                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
                         <quiet>true</quiet>
                     </configuration>
                     <executions>
@@ -551,7 +553,7 @@
                         <groups>${tests.included}</groups>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkCount>${tests.forks}</forkCount>
-                        <argLine>--enable-native-access=ALL-UNNAMED ${tests.jvm}</argLine>
+                        <argLine>--enable-native-access=ALL-UNNAMED -Dsim.scale=${sim.scale} ${tests.jvm}</argLine>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -561,7 +563,7 @@
                         <includes>
                             <include>**/*IT.java</include>
                         </includes>
-                        <argLine>--enable-native-access=ALL-UNNAMED ${its.jvm}</argLine>
+                        <argLine>--enable-native-access=ALL-UNNAMED -Dsim.scale=${sim.scale} ${its.jvm}</argLine>
                         <groups>${its.included}</groups>
                         <excludedGroups>${its.excluded}</excludedGroups>
                         <forkCount>${its.forks}</forkCount>
@@ -909,7 +911,8 @@
             <properties>
                 <tests.included>pre-release,seeds</tests.included>
                 <tests.excluded>evidence</tests.excluded>
-                <its.included>pre-release</its.included>
+                <sim.scale>5</sim.scale>
+                <its.included>pre-release,seeds</its.included>
                 <its.forks>2</its.forks>
             </properties>
         </profile>

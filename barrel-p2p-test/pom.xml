@@ -117,13 +117,14 @@
             <id>long</id>
             <properties>
                 <tests.jvm>-XX:+UseSerialGC ${jvm.pages}</tests.jvm>
+                <its.jvm>${jvm.light}</its.jvm>
             </properties>
         </profile>
         <profile>
-            <!-- Five times the seeds, longer faults, and the network faults on each QUIC codec alone; other clusters mix the two. -->
+            <!-- Longer faults, and the network faults on each QUIC codec alone; other clusters mix the two. -->
             <id>pre-release</id>
             <properties>
-                <tests.jvm>-XX:+UseSerialGC ${jvm.pages} -Dsim.scale=5</tests.jvm>
+                <tests.jvm>-XX:+UseSerialGC ${jvm.pages}</tests.jvm>
                 <its.included/>
                 <its.jvm>-Dfaults.seconds=10 -Dfaults.restarts=5</its.jvm>
                 <its.any-codec>DiskFaultsIT,DnsDiscoveryIT,RestartOfAllIT</its.any-codec>

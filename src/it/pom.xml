@@ -89,7 +89,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- The projects beside other libraries, or with other versions, other runtimes and Gradle, in place of those that CI runs. -->
+            <!-- The projects that take long, or have other libraries, other versions, other runtimes and Gradle, in place of those that CI runs. -->
             <id>pre-release</id>
             <build>
                 <plugins>

@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.barrel.testsupport.LogCapture;
+import io.barrel.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Ten nodes started at the same instant through one contact. The original crashed its membership process here and left
@@ -26,8 +29,14 @@ class SimultaneousStartTests extends LocalNodesTest {
     @AutoClose
     private final LogCapture logged = new LogCapture("io.barrel.p2p");
 
-    @RepeatedTest(20)
-    void tenNodesFormOneSymmetricOverlay() throws InterruptedException {
+    static IntStream rounds() {
+        return IntStream.range(0, Seeds.count(4));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rounds")
+    @Tag("seeds")
+    void tenNodesFormOneSymmetricOverlay(int round) throws InterruptedException {
         LocalNode contact = start("n0");
         CountDownLatch go = new CountDownLatch(1);
         List<Thread> starters = new ArrayList<>();

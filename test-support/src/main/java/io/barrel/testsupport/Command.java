@@ -21,7 +21,8 @@ public final class Command {
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     /** Options of a JVM that is one of many on a small machine. */
-    public static final List<String> LIGHT_JVM = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    public static final List<String> LIGHT_JVM =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m");
 
     private final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>()).redirectErrorStream(true);
     private boolean appendLog;

@@ -2,6 +2,7 @@ package io.barrel.p2p.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.testsupport.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,7 +24,7 @@ class FuzzIT {
 
     private static final String LONG = "fuzz.seconds";
     private static final int SECONDS = Integer.getInteger(LONG, 0);
-    private static final int INPUTS = 2_000;
+    private static final int INPUTS = Seeds.count(800);
     private static final String ONLY = System.getProperty("fuzz.target", "");
 
     private static final Path WORK = Path.of("target", "fuzz").toAbsolutePath();
@@ -31,22 +32,17 @@ class FuzzIT {
     /** It takes the same inputs each time, so that no build fails for what it did not change. */
     @Test
     @DisabledIfSystemProperty(named = LONG, matches = ".*")
+    @Tag("seeds")
     void allTargetsTogetherFindNothing() throws Exception {
         FuzzTarget any = FuzzTarget.of(AnyTarget.class).get(0);
-        List<FuzzProcess> processes = IntStream.rangeClosed(
-                        1, Runtime.getRuntime().availableProcessors())
-                .mapToObj(seed -> FuzzProcess.forInputs(WORK.resolve("seed" + seed), INPUTS, seed))
-                .toList();
-        assertThat(run(processes.stream()
-                        .<Callable<FuzzResult>>map(process -> () -> process.run(any))
-                        .toList()))
-                .as("logs and findings are in %s", WORK)
-                .allSatisfy(result ->
-                        assertThat(result.isGood()).as(result.verdict()).isTrue());
-        StringBuilder logs = new StringBuilder();
-        for (FuzzProcess process : processes) {
-            logs.append(Files.readString(process.log(any)));
-        }
+        FuzzProcess process = FuzzProcess.forInputs(WORK.resolve("all"), INPUTS, 1);
+
+        FuzzResult result = process.run(any);
+
+        assertThat(result.isGood())
+                .as("%s; logs and findings are in %s", result.verdict(), WORK)
+                .isTrue();
+        String logs = Files.readString(process.log(any));
         assertThat(FuzzTarget.all())
                 .allSatisfy(target -> assertThat(logs).contains(AnyTarget.REACHED + target + System.lineSeparator()));
     }

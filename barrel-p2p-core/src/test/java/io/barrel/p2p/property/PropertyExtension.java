@@ -1,5 +1,6 @@
 package io.barrel.p2p.property;
 
+import io.barrel.testsupport.Seeds;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -29,7 +30,7 @@ final class PropertyExtension extends TypeBasedParameterResolver<Inputs> impleme
         invocation.skip();
         Method method = call.getExecutable();
         check(
-                method.getAnnotation(Property.class).tries(),
+                Seeds.count(method.getAnnotation(Property.class).tries()),
                 context.getConfigurationParameter(SEED),
                 inputs -> ReflectionSupport.invokeMethod(method, context.getRequiredTestInstance(), inputs));
     }

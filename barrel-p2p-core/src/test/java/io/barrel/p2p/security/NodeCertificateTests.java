@@ -149,10 +149,9 @@ class NodeCertificateTests {
 
     @Test
     void aKeyOfAnotherKindIsRefused() throws GeneralSecurityException {
-        byte[] rsa = KeyPairGenerator.getInstance("RSA")
-                .generateKeyPair()
-                .getPrivate()
-                .getEncoded();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(512);
+        byte[] rsa = generator.generateKeyPair().getPrivate().getEncoded();
         assertThatExceptionOfType(MalformedInputException.class)
                 .isThrownBy(() -> NodeCertificate.parsePrivateKey(Pem.encode("PRIVATE KEY", rsa)))
                 .withMessage("the block is not a PKCS#8 EC private key");

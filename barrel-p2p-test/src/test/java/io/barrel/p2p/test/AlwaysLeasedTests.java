@@ -16,6 +16,7 @@ import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -174,12 +175,13 @@ class AlwaysLeasedTests {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("sim.seeds", 4));
+        return LongStream.range(0, Seeds.count(2));
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("seeds")
     void workIsDoneOnceThroughStartsKillsAndRollingUpdates(long seed) {
         begin(seed, seed % 2 == 1);
         Random random = new Random(seed);

@@ -6,14 +6,13 @@ import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.state.eviction.EvictionReplica;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Evictions from the caches of full nodes in the simulator. */
 @Tag("long")
@@ -141,10 +140,10 @@ class CacheSimTests {
     }
 
     /** Nodes read and write while the network partitions, machines pause and restart, and messages are lost. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 20, 40, 60, 80})
-    void afterRecoveryNoCacheHasAnOutdatedValue(int from) {
-        for (int seed = from; seed < from + 20; seed++) {
+    @Test
+    @Tag("seeds")
+    void afterRecoveryNoCacheHasAnOutdatedValue() {
+        for (int seed = 0; seed < Seeds.count(20); seed++) {
             play(seed);
         }
     }

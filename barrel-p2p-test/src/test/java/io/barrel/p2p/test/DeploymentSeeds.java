@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.test.DeploymentScenario.Step;
 import io.barrel.p2p.test.Violation.Kind;
+import io.barrel.testsupport.Seeds;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class DeploymentSeeds {
             return failures;
         }
         long from = Long.getLong("sim.from", 0);
-        long seeds = Long.getLong("sim.seeds", SEEDS * Long.getLong("sim.scale", 1));
+        long seeds = Seeds.count(SEEDS);
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begun = threads.getCurrentThreadCpuTime();
         for (long played = 1; played <= seeds; played++) {

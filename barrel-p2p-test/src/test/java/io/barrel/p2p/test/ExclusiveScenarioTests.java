@@ -6,6 +6,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,11 +28,12 @@ class ExclusiveScenarioTests {
 
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");
-        return one != null ? LongStream.of(one) : LongStream.range(0, Long.getLong("sim.seeds", 4));
+        return one != null ? LongStream.of(one) : LongStream.range(0, Seeds.count(2));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("seeds")
     void thereAreNeverTwoHoldersAndOneAgainAfterwards(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         try (ExclusiveCluster cluster = new ExclusiveCluster(NODES, seed)) {

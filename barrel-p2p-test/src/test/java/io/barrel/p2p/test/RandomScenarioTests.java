@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.barrel.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -52,7 +53,7 @@ class RandomScenarioTests {
     private static final long[] REGRESSIONS = {230, 2364, 3898, 3938, 4083, 6265, 9322, 13402};
 
     private static LongStream range(long from, int many) {
-        return LongStream.range(from, from + Long.getLong("sim.seeds", many * Long.getLong("sim.scale", 1)));
+        return LongStream.range(from, from + Seeds.count(many));
     }
 
     private static LongStream seeds(int many, long... regressions) {

@@ -12,6 +12,7 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.test.ReminderWorkload.Run;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -352,7 +353,8 @@ class ReminderSimTests {
     }
 
     @Test
+    @Tag("seeds")
     void noneIsLostWhateverHappensToNodesAndNetwork() {
-        LongStream.range(0, 20).forEach(ReminderScenario::play);
+        LongStream.range(0, Seeds.count(5)).forEach(ReminderScenario::play);
     }
 }

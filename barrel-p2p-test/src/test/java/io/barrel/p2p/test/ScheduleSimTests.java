@@ -12,6 +12,7 @@ import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.test.JobWorkload.Run;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -177,10 +178,11 @@ class ScheduleSimTests {
         assertThat(runsSince(right)).hasSizeBetween(5, 8);
     }
 
-    /** Twenty by chance, and those that once lost a tick: a node that knew nobody wrote the job again. */
+    /** The first seeds, and those that once lost a tick: a node that knew nobody wrote the job again. */
     @Test
+    @Tag("seeds")
     void noTickIsMissingWhateverHappensToNodesAndNetwork() {
-        LongStream.concat(LongStream.range(0, 20), LongStream.of(20, 60, 168, 272))
+        LongStream.concat(LongStream.range(0, Seeds.count(4)), LongStream.of(20, 60, 168, 272))
                 .forEach(ScheduleScenario::play);
     }
 

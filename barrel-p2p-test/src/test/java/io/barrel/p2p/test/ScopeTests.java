@@ -12,6 +12,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.NameConflict.Kind;
 import io.barrel.p2p.test.ScopedApplications.Instance;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,11 +139,12 @@ class ScopeTests {
 
     static LongStream seeds() {
         long from = Long.getLong("sim.from", 0);
-        return LongStream.range(from, from + Long.getLong("sim.seeds", 4));
+        return LongStream.range(from, from + Seeds.count(2));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("seeds")
     void scopeIsTurnedOnAndOffAgainInRollingUpdates(long seed) {
         Random random = new Random(seed);
         try (ScopedApplications all = new ScopedApplications(seed)) {

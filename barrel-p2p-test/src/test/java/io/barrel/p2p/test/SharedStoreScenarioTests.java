@@ -5,6 +5,7 @@ import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.map.ReplicatedMap;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random deployments with a database, judged by a record of acknowledgements. {@code -Ddatabase.seeds} plays more. */
+/** Random deployments with a database, judged by a record of acknowledgements. {@code -Dsim.seeds} plays more. */
 @Tag("long")
+@Tag("seeds")
 @ParameterizedClass
 @MethodSource("seeds")
 class SharedStoreScenarioTests {
@@ -54,7 +56,7 @@ class SharedStoreScenarioTests {
 
     static IntStream seeds() {
         // In 86, a write follows a failed one on another node at once.
-        return IntStream.concat(IntStream.range(0, Integer.getInteger("database.seeds", 6)), IntStream.of(86))
+        return IntStream.concat(IntStream.range(0, Seeds.count(2)), IntStream.of(86))
                 .distinct();
     }
 

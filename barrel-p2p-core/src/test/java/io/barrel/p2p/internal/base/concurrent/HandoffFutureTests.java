@@ -10,13 +10,19 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HandoffFutureTests {
+
+    @AutoClose("shutdownNow")
+    private final ExecutorService completerThread = Executors.newSingleThreadExecutor();
 
     private final HandoffFuture<Integer> future = new HandoffFuture<>(0);
 
@@ -147,15 +153,17 @@ class HandoffFutureTests {
             HandoffFuture<Integer> raced = new HandoffFuture<>(0);
             AtomicInteger runs = new AtomicInteger();
             int pause = i % 100;
-            CompletableFuture<Void> completer = CompletableFuture.runAsync(() -> {
-                for (int spin = 0; spin < pause; spin++) {
-                    Thread.onSpinWait();
-                }
-                Runnable completion = () -> raced.complete(runs.incrementAndGet());
-                if (!raced.tryHandOff(completion)) {
-                    completion.run();
-                }
-            });
+            CompletableFuture<Void> completer = CompletableFuture.runAsync(
+                    () -> {
+                        for (int spin = 0; spin < pause; spin++) {
+                            Thread.onSpinWait();
+                        }
+                        Runnable completion = () -> raced.complete(runs.incrementAndGet());
+                        if (!raced.tryHandOff(completion)) {
+                            completion.run();
+                        }
+                    },
+                    completerThread);
             Integer value = null;
             while (value == null) {
                 try {

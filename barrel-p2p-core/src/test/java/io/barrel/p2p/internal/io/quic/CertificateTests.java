@@ -84,8 +84,18 @@ class CertificateTests {
     @Test
     @Tag("long")
     void everySupportedKeyTypeWorks() {
-        for (SelfSigned selfSigned :
-                List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
+        assertPresented(SelfSigned.rsa(2_048), SelfSigned.ec("secp256r1"));
+    }
+
+    /** Generating the key can take a minute. */
+    @Test
+    @Tag("pre-release")
+    void largeRsaKeyWorks() {
+        assertPresented(SelfSigned.rsa(4_096));
+    }
+
+    private void assertPresented(SelfSigned... certificates) {
+        for (SelfSigned selfSigned : certificates) {
             a.transport.certificate(selfSigned.key(), selfSigned.x509());
             assertExchangesFrames(a.link(b));
             b.link(a);

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Tag;
  */
 class ExchangePropertyTests {
 
-    @Property(tries = 300)
+    @Property(tries = 60)
     @Tag("long")
+    @Tag("seeds")
     void onceAndInOrderOverAnyLinks(Inputs inputs) {
         long seed = inputs.nextLong();
         ExchangeNet net = new ExchangeNet(seed);

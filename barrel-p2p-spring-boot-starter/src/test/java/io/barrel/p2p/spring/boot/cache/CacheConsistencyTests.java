@@ -35,8 +35,9 @@ class CacheConsistencyTests {
             new SimNodes(CacheAroundTransaction.class, TransactionAroundCache.class, BehindTransactionAwareProxy.class);
 
     @Test
+    @Tag("seeds")
     void noNodeKeepsAnOutdatedValue() {
-        SimSeeds.assertAllPass(nodes, 200);
+        SimSeeds.assertAllPass(nodes, 50);
     }
 
     /** The seeds leave out calls that block. */

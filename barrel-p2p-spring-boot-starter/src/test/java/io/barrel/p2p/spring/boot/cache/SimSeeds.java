@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.testsupport.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -16,7 +17,7 @@ final class SimSeeds {
 
     private SimSeeds() {}
 
-    static void assertAllPass(SimNodes nodes, long defaultCount) {
+    static void assertAllPass(SimNodes nodes, int defaultCount) {
         List<Long> failed = seeds(defaultCount)
                 .filter(seed -> SimRun.play(SimScenario.of(seed), nodes).failed())
                 .boxed()
@@ -32,10 +33,10 @@ final class SimSeeds {
                 .isEmpty();
     }
 
-    private static LongStream seeds(long defaultCount) {
+    private static LongStream seeds(int defaultCount) {
         Long one = Long.getLong("sim.seed");
         long from = Long.getLong("sim.from", 0);
-        LongStream range = LongStream.range(from, from + Long.getLong("sim.seeds", defaultCount));
+        LongStream range = LongStream.range(from, from + Seeds.count(defaultCount));
         return one != null
                 ? LongStream.of(one)
                 : LongStream.concat(range, LongStream.of(REGRESSIONS)).distinct();

@@ -31,7 +31,7 @@ import org.springframework.context.event.EventListener;
  */
 final class OrderTraffic<O> {
 
-    private static final long PERIOD_MILLIS = 20;
+    private static final long PERIOD_MILLIS = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** Faults that are recorded: the first ones show what is wrong. */

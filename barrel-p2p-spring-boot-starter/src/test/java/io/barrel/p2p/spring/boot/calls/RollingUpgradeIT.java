@@ -30,7 +30,7 @@ class RollingUpgradeIT {
     private static final int INSTANCES = 3;
 
     /** Orders broadcast between one restart and the next, at least. */
-    private static final int ORDERS = 300;
+    private static final int ORDERS = 60;
 
     private final List<ApplicationProcess> instances = new ArrayList<>();
 

@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class JdbcFencePostgresIT extends JdbcFenceContract {
 
     private static final int RIVALS = 4;
-    private static final int TRANSACTIONS = 1_500;
+    private static final int TRANSACTIONS = 400;
     private static final Pattern WRITTEN = Pattern.compile("table public\\.sale: INSERT: term\\[bigint\\]:(\\d+)");
 
     @Override

@@ -36,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 
-/** Applications with real nodes and WebSockets. The project {@code src/it/stomp} compares whole frames. */
+/** Applications with real nodes and WebSockets. The project {@code src/it/pre-release/stomp} compares whole frames. */
 @Tag("long")
 class StompBridgeTests {
 
