@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sequences that the {@link DeploymentScenario} has found. In the first three, release 2 deletes entries. */
@@ -134,6 +136,27 @@ class DeploymentSimTests {
         start(0, 1);
 
         assertThat(deployment.finish()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 2", "1, 9", "3, 9"})
+    void nodesThatStartTogetherWaitForEntriesThatWereWrittenWithAClockAhead(int writers, int size) {
+        List<DeployedNode> nodes =
+                IntStream.range(0, size).mapToObj(i -> deployment.create(0, 0)).toList();
+        for (DeployedNode writer : nodes.subList(0, writers)) {
+            deployment.setClock(writer, Duration.ofHours(1));
+            deployment.start(List.of(writer));
+            deployment.awaitReady(List.of(writer));
+            write(writer, MAP, writer + "-", 1);
+            deployment.kill(writer);
+            deployment.correctClock(writer);
+        }
+
+        deployment.start(nodes);
+        nodes.forEach(node -> node.expected = Set.copyOf(deployment.record().changes()));
+        deployment.awaitReady(nodes);
+
+        assertThat(deployment.violations()).isEmpty();
     }
 
     /** The seed decides whether they dial each other first, and which of them then finds the third. */

@@ -111,11 +111,10 @@ final class NeighbourSyncTable {
         return nearest;
     }
 
-    /** Whether this node has synced with each of them when that one expected no more entries. */
-    boolean areExhausted() {
+    /** Whether this node has synced with each of them when that one expected no more entries within that distance. */
+    boolean areExhausted(int distance) {
         return all.values().stream()
-                .allMatch(neighbour ->
-                        neighbour.distanceAtSync == ReplicaSummary.FAR && neighbour.distance() == ReplicaSummary.FAR);
+                .allMatch(neighbour -> neighbour.distanceAtSync >= distance && neighbour.distance() >= distance);
     }
 
     /** Whether the last complete sync session with each of them began at that time or later. */

@@ -326,7 +326,20 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     /** Whether no node that this one reaches over its neighbours has anything more for it. */
     private boolean areNeighboursExhausted() {
-        return hasNeighbours() && neighbours.areExhausted() && now - neighbourAt >= SETTLE_MILLIS;
+        return hasNeighbours() && neighbours.areExhausted(maxDistance()) && now - neighbourAt >= SETTLE_MILLIS;
+    }
+
+    /** Whether peers can get some entries only after this node has given them new timestamps. */
+    private boolean hasFutureEntries() {
+        return reconciler == null
+                && state.isFilling()
+                && !lineages.isStale()
+                && !table.future.keys().isEmpty();
+    }
+
+    /** Half as far while entries wait: enough for this node to give them new timestamps, not for peers to finish. */
+    private int maxDistance() {
+        return hasFutureEntries() ? ReplicaSummary.FAR / 2 : ReplicaSummary.FAR;
     }
 
     /** No peer has more for this copy. Before the first time, the shared store may. */
@@ -355,16 +368,26 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
         boolean searched = state.isFilling() && search.isOver() && neighbours.areSyncedSince(contactsTriedAt);
         if ((state == CopyStatus.STALLED || (searched && history.isStarted())) && !left && areNeighboursExhausted()) {
-            if (history.lineage() == 0) {
-                neighbours.summaries().stream().filter(peer -> !peer.full()).forEach(history::inherit);
-            }
-            becomeSynchronized();
+            onNeighboursExhausted();
         } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
             // They have just started, and copy from this node.
             transition(Event.NOBODY_AHEAD);
         }
         arm();
         publish();
+    }
+
+    private void onNeighboursExhausted() {
+        if (hasFutureEntries()) {
+            table.future.onSynchronized();
+            // Peers may have had such entries too.
+            restart();
+            return;
+        }
+        if (history.lineage() == 0) {
+            neighbours.summaries().stream().filter(peer -> !peer.full()).forEach(history::inherit);
+        }
+        becomeSynchronized();
     }
 
     private void checkOverflow() {
@@ -444,7 +467,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         checkOverflow();
         int distance = state.isComplete() && state != CopyStatus.STALLED && !lineages.isStale()
                 ? 0
-                : isFull() ? ReplicaSummary.FAR : neighbours.distance();
+                : isFull() ? ReplicaSummary.FAR : Math.min(neighbours.distance(), maxDistance());
         if (state == CopyStatus.STALLED && now - resumedAt < PAUSE_MILLIS) {
             // Its former neighbours may be about to link again.
             distance = 1;
