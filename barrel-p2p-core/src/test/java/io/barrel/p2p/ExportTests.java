@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Maps and reminders as JSON Lines, out of real nodes and into them. */
+@Tag("long")
 class ExportTests extends BackupsTest {
 
     private static final Reminder LATER = Reminder.in(Duration.ofDays(1));
@@ -212,7 +213,6 @@ class ExportTests extends BackupsTest {
     }
 
     @Test
-    @Tag("long")
     void nodeThatIsNotSynchronizedGivesOnlyAForcedBackup() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             BarrelP2p node =

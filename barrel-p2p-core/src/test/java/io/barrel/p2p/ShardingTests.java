@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Partitions among nodes on loopback. */
+@Tag("long")
 class ShardingTests extends LocalNodesTest {
 
     private static final int PARTITIONS = 16;

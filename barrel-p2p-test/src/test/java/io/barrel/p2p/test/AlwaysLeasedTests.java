@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that lease all work and share a table, judged by what their application has recorded. */
 @SuppressWarnings("NullAway.Init") // each test begins with its own seed
+@Tag("long")
 class AlwaysLeasedTests {
 
     private static final String TOPIC = "orders";
@@ -178,7 +179,6 @@ class AlwaysLeasedTests {
         return LongStream.range(0, Seeds.count(2));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("seeds")

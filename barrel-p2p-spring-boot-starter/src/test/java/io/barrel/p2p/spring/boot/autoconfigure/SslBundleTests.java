@@ -45,6 +45,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The certificate of a node from an SSL bundle, and from its updates. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class SslBundleTests {
 
     @TempDir
@@ -114,7 +115,6 @@ class SslBundleTests {
     }
 
     @Test
-    @Tag("long")
     void replacedFilesAreTakenOverWithoutARestartAndWithoutLosingAPeer() throws IOException {
         NodeCertificate first = write(lasting(Duration.ofDays(90)));
         try (NodeApplication node = start("orders@host");

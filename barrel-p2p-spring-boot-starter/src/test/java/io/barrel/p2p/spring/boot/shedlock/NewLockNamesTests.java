@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
+import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -37,7 +38,7 @@ class NewLockNamesTests {
 
     /** With 21 and 27, broadcasts after the crash take longer than a second. */
     static LongStream seeds() {
-        return LongStream.concat(LongStream.of(21, 27), LongStream.range(0, Long.getLong("locks.seeds", 0)));
+        return LongStream.concat(LongStream.of(21, 27), LongStream.range(0, Seeds.count(0)));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.internal.client.lock.Lease.Result;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
+import io.barrel.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random callers on nodes whose clocks differ and that crash, restart and are replaced, judged by the callers' own
- * record. {@code -Dlocks.seeds} plays more seeds.
+ * record.
  */
 @Tag("long")
 class RandomLockTests {
@@ -81,7 +82,7 @@ class RandomLockTests {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("locks.seeds", 3));
+        return LongStream.range(0, Seeds.count(3));
     }
 
     @ParameterizedTest
