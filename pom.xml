@@ -913,7 +913,8 @@
                 <tests.excluded>evidence</tests.excluded>
                 <sim.scale>5</sim.scale>
                 <its.included>pre-release,seeds</its.included>
-                <its.forks>2</its.forks>
+                <!-- Some tests start ten JVMs or more, which leaves nodes of another test too little CPU to answer in time. -->
+                <its.forks>1</its.forks>
             </properties>
         </profile>
         <profile>

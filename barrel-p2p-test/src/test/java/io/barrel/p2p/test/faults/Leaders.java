@@ -40,6 +40,13 @@ final class Leaders {
                         grant -> grant != null);
     }
 
+    /** Waits until every node knows a leader. */
+    void awaitKnown() {
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> cluster.running().stream()
+                        .allMatch(node -> node.request("led", "led ").equals("true")));
+    }
+
     private static int number(ProcessEvent event) {
         return Integer.parseInt(event.peer().name().substring(1));
     }

@@ -41,6 +41,7 @@ final class NodeLeaderCommands {
         return Optional.ofNullable(
                 switch (line) {
                     case "campaign" -> campaign();
+                    case "led" -> "led " + node.leaders().leader(ELECTION).isPresent();
                     case "wakes" -> "wakes " + pauses + " " + mistakes;
                     default -> null;
                 });

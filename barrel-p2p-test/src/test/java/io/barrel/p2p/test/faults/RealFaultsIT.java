@@ -112,6 +112,8 @@ class RealFaultsIT {
             leaders.campaign(number);
         }
         Leaders.Grant former = leaders.awaitGrant(0, term -> true);
+        // A node that never saw this leader would report one vacancy of more than ten seconds.
+        leaders.awaitKnown();
         long begin = System.currentTimeMillis();
         cluster.node(former.number()).freeze();
         Leaders.Grant next = leaders.awaitGrant(begin, term -> term > former.term());
