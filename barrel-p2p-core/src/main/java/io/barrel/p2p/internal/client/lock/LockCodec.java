@@ -98,7 +98,8 @@ final class LockCodec {
                     .setTask(tick.task())
                     .setAt(tick.at())
                     .setSince(tick.since())
-                    .setInterval(tick.interval()));
+                    .setInterval(tick.interval())
+                    .setStartedAt(tick.startedAt()));
         }
         return ByteBuffer.wrap(to.build().toByteArray());
     }
@@ -117,7 +118,8 @@ final class LockCodec {
                                 name(tick.getTask()),
                                 millis(tick.getAt()),
                                 millis(tick.getSince()),
-                                millis(tick.getInterval()))
+                                millis(tick.getInterval()),
+                                millis(tick.getStartedAt()))
                         : null);
     }
 

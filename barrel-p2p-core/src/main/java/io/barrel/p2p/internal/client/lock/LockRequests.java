@@ -33,7 +33,7 @@ final class LockRequests {
     private final LockContext context;
     private final LockElections elections;
     private final LockTable table;
-    private final TickHistory ticks = new TickHistory();
+    private final TickHistory ticks;
     private final Map<Lease, PendingLockRequest> calls = new LinkedHashMap<>();
     private final Set<Lease> held = new LinkedHashSet<>();
 
@@ -41,6 +41,7 @@ final class LockRequests {
         this.context = context;
         this.elections = elections;
         this.table = table;
+        this.ticks = new TickHistory(context.wallMillis());
     }
 
     /** @param task null unless a scheduler asks */

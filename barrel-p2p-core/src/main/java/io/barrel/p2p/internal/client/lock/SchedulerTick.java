@@ -9,15 +9,16 @@ import io.barrel.p2p.internal.client.lock.LockRecord.Run;
  *
  * @param task distinguishes the tasks that share a lock
  * @param at when the scheduler asked
- * @param since a run after this time belongs to this tick; 0 if this node knows no previous call
+ * @param since a run after this time belongs to this tick; 0 if this node made no call for six minutes
  * @param interval the time since the previous call; 0 if there was none
+ * @param startedAt when the node started; 0 from a node of release 3
  */
-record SchedulerTick(String task, long at, long since, long interval) {
+record SchedulerTick(String task, long at, long since, long interval, long startedAt) {
 
     /** How late a run may begin and still belong to the previous tick, at most. */
     private static final long MAX_LATENESS_MILLIS = 1_000;
 
-    /** The interval that a first call assumes if the node of the last run is gone. */
+    /** The interval that a first call assumes where a refusal could lose the tick. */
     private static final long ASSUMED_INTERVAL_MILLIS = 2_000;
 
     /** A run of another task counts if it is this close: two versions or applications may name one task differently. */
@@ -40,7 +41,11 @@ record SchedulerTick(String task, long at, long since, long interval) {
         if (since != 0) {
             return run.at() > since;
         }
-        long theirs = run.interval() == 0 ? LockRecord.RETENTION_MILLIS : run.interval();
-        return run.at() > since(at - (isPresent ? theirs : Math.min(theirs, ASSUMED_INTERVAL_MILLIS)), at);
+        long known = run.interval() == 0 ? interval : run.interval();
+        long period = known == 0 ? LockRecord.RETENTION_MILLIS : known;
+        // A node that started after the run may have another schedule, or a fixed rate that is due at once.
+        boolean sameSchedule = known != 0 && startedAt != 0 && startedAt < run.at();
+        return run.at()
+                > since(at - (isPresent || sameSchedule ? period : Math.min(period, ASSUMED_INTERVAL_MILLIS)), at);
     }
 }

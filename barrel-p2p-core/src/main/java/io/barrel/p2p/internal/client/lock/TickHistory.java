@@ -20,25 +20,27 @@ final class TickHistory {
     private record LastCall(SchedulerTick tick, long firstAt, long respondedAt, boolean granted) {}
 
     private final Map<Key, LastCall> calls = new LruMap<>(MAX_ENTRIES);
+    private final long startedAt;
+
+    TickHistory(long startedAt) {
+        this.startedAt = startedAt;
+    }
 
     /** The tick of a call that begins now. */
     SchedulerTick onRequest(String name, String task, long wall) {
         LastCall last = calls.get(new Key(name, task));
+        long interval = last == null ? 0 : Math.max(0, wall - last.tick().at());
         if (last == null || wall < last.respondedAt() || wall - last.respondedAt() >= LockRecord.RETENTION_MILLIS) {
-            return new SchedulerTick(task, wall, 0, 0);
+            return new SchedulerTick(task, wall, 0, interval, startedAt);
         }
         if (!last.granted()
                 && wall - last.respondedAt() < CATCH_UP_GAP_MILLIS
                 && wall - last.firstAt() < CATCH_UP_MILLIS) {
             return new SchedulerTick(
-                    task, wall, last.tick().since(), last.tick().interval());
+                    task, wall, last.tick().since(), last.tick().interval(), startedAt);
         }
         // From the answer: a scheduler leaves out the ticks of a cron expression that pass while its call waits.
-        return new SchedulerTick(
-                task,
-                wall,
-                SchedulerTick.since(last.respondedAt(), wall),
-                Math.max(0, wall - last.tick().at()));
+        return new SchedulerTick(task, wall, SchedulerTick.since(last.respondedAt(), wall), interval, startedAt);
     }
 
     void onResponse(String name, SchedulerTick tick, boolean granted, long wall) {

@@ -131,6 +131,31 @@ class ScheduledLockTests {
         assertThat(runs).isEqualTo(upTo(4));
     }
 
+    @ParameterizedTest
+    @CsvSource({"4000, false", "60000, false", "3600000, false", "3600000, true"})
+    void lateCallDoesNotRepeatTheTickOfANodeThatHasStopped(long period, boolean calledBefore) throws Exception {
+        begin();
+        call(0, calledBefore ? b : a, 0);
+        call(period, a, 1);
+        cluster.nodes.stop(a);
+        call(period + 2_300, b, 1);
+        call(2 * period, b, 2);
+
+        assertThat(runs).isEqualTo(upTo(3));
+    }
+
+    @Test
+    void fixedRateRunsAtOnceOnANodeThatStartedAfterTheLastRun() throws Exception {
+        begin();
+        call(0, a, 0);
+        call(60_000, a, 1);
+        cluster.nodes.stop(a);
+        cluster.nodes.restart(b);
+        call(70_000, b, 2);
+
+        assertThat(runs).isEqualTo(upTo(3));
+    }
+
     @Test
     void otherCallersAndOtherTasksGetTheFreeLock() throws Exception {
         begin();
