@@ -108,6 +108,10 @@ final class ConnectionDemux extends ChannelDuplexHandler {
         DatagramPacket packet = (DatagramPacket) message;
         if (packet.recipient() instanceof InboundPeerAddress peer) {
             ByteBuf content = packet.content();
+            InetSocketAddress copyTo = peer.copyDestination(content.readableBytes());
+            if (copyTo != null) {
+                ctx.write(new DatagramPacket(content.retainedDuplicate(), copyTo));
+            }
             ctx.write(new DatagramPacket(content, peer.destination(content.readableBytes())), promise);
         } else {
             ctx.write(packet, promise);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * MTU, and retransmit what was in flight on the first path only a few packets at a time.
  *
  * <p>An observer could replay the peer's packets from another address (RFC 9000, section 9.3). So a new address from
- * which the codec has accepted a packet gets only a probe, until the peer responds from there. Confined to the loop.
+ * which the codec has accepted a packet gets only probes and acknowledgements, until the peer responds from there.
+ * Confined to the loop.
  */
 @SuppressWarnings("serial") // never serialized
 final class InboundPeerAddress extends InetSocketAddress {
@@ -46,6 +47,9 @@ final class InboundPeerAddress extends InetSocketAddress {
 
     /** Whether a probe to that address is still to be sent. */
     private transient boolean probePending;
+
+    /** The unvalidated address that gets a copy of the next acknowledgement, if any. */
+    private transient @Nullable InetSocketAddress awaitingAck;
 
     /** A peer that is where its connection began. */
     InboundPeerAddress(QuicConnection connection, InetSocketAddress first) {
@@ -108,6 +112,15 @@ final class InboundPeerAddress extends InetSocketAddress {
         }
     }
 
+    /**
+     * The packet that is being handled contains a probe, so the peer is stalled. If this end's congestion window is
+     * full too, the challenge waits for a probe timeout, which backs off beyond the idle timeout. An acknowledgement
+     * does not wait, and lets both ends detect their losses. It is smaller than the probe.
+     */
+    void onProbe() {
+        awaitingAck = sender.equals(current) ? null : sender;
+    }
+
     /** The packet that is being handled contains a probe response. */
     void onProbeResponse(long response) {
         QuicLink link = connection.link();
@@ -116,6 +129,17 @@ final class InboundPeerAddress extends InetSocketAddress {
             current = sender;
             link.migration().onValidated();
         }
+    }
+
+    /** Where a copy of the codec's next packet goes, which has that size; null if nowhere. */
+    @Nullable
+    InetSocketAddress copyDestination(int size) {
+        if (size >= MIN_PROBE_BYTES) {
+            return null;
+        }
+        InetSocketAddress destination = awaitingAck;
+        awaitingAck = null;
+        return destination;
     }
 
     /** The destination of the codec's next packet, which has that size. */

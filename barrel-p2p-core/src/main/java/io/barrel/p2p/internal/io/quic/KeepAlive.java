@@ -177,6 +177,7 @@ final class KeepAlive {
         lastReceived.onReceived(now());
         LinkDatagram datagram = LinkDatagram.decode(content);
         if (datagram.kind() == LinkDatagram.PROBE) {
+            connection.onProbe();
             QuicLink link = connection.link();
             // Echoing a challenge proves that this node can be reached at its new port.
             if (datagram.number() == 0 || link == null || !link.migration().isUnconfirmed()) {

@@ -241,6 +241,13 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** The packet that is being handled contains a probe. */
+    void onProbe() {
+        if (peer != null) {
+            peer.onProbe();
+        }
+    }
+
     /** The peer has responded to a probe. */
     void onProbeResponse(long number) {
         if (peer != null) {

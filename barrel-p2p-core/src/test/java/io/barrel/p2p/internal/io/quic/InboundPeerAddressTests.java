@@ -59,6 +59,16 @@ class InboundPeerAddressTests {
 
             assertThat(seen(b, theirs)).isEqualTo(before);
             assertThat(received(observer)).isPositive().isLessThanOrEqualTo(3 * sent.get());
+
+            // A probe is acknowledged at its source, in a packet that is smaller than any challenge.
+            a.onLoop(() -> {
+                ((QuicLink) link).keepAlive().probe(0);
+                return true;
+            });
+            ByteBuffer packet = ByteBuffer.allocate(65_536);
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> observer.receive(packet.clear()) != null && packet.position() < 96);
+            assertThat(seen(b, theirs)).isEqualTo(before);
         }
     }
 
