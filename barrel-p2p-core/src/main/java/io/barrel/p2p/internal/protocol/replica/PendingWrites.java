@@ -89,7 +89,8 @@ public final class PendingWrites<K, V> {
      * @return a future with the result of {@code outcome}, completed after the pending write is removed
      */
     public <T> CompletableFuture<T> add(String name, @Nullable K key, @Nullable V value, CompletableFuture<T> outcome) {
-        if (outcome.isDone()) {
+        // A write that has already succeeded must still remove earlier ones, whose futures may complete after its own.
+        if (outcome.isCompletedExceptionally()) {
             return outcome;
         }
         Scope scope = new Scope(Thread.currentThread(), name);
