@@ -41,9 +41,10 @@ class NarrowPathTests {
     @BeforeEach
     void connect() {
         for (TestNode node : cluster.nodes()) {
-            node.p2p()
-                    .messaging()
-                    .handle("echo", message -> CompletableFuture.completedFuture(copy(message.payload())));
+            node.p2p().messaging().handle("echo", message -> {
+                int bytes = message.payload().remaining();
+                return CompletableFuture.completedFuture(ByteBuffer.allocate(bytes));
+            });
         }
         cluster.awaitConnected();
         cluster.await(() -> cluster.nodes().stream().allMatch(NarrowPathTests::isSettled), TIMEOUT);
@@ -53,7 +54,7 @@ class NarrowPathTests {
     void pathThatBecomesNarrowerDelaysFramesForAMomentOnly() {
         assertThat(request(a, b, LARGE).join()).isEqualTo(LARGE);
         List<Instant> links = links();
-        narrow();
+        limit(NARROW);
 
         CompletableFuture<Integer> there = request(a, b, LARGE);
         CompletableFuture<Integer> back = request(b, a, LARGE);
@@ -64,7 +65,7 @@ class NarrowPathTests {
 
     @Test
     void linkOverANarrowPathSurvivesANatThatForgetsItWhileItIsBusy() {
-        narrow();
+        limit(NARROW);
         List<Instant> links = links();
         for (int i = 0; i < 3; i++) {
             CompletableFuture<Integer> there = request(a, b, LARGE);
@@ -87,10 +88,6 @@ class NarrowPathTests {
         assertThat(reply.join()).isEqualTo(100_000);
     }
 
-    private void narrow() {
-        limit(NARROW);
-    }
-
     private void limit(int bytes) {
         for (TestNode node : cluster.nodes()) {
             for (Direction direction : Direction.values()) {
@@ -106,10 +103,6 @@ class NarrowPathTests {
                 .request(to.name(), "echo", ByteBuffer.allocate(bytes), TIMEOUT)
                 .thenApply(ByteBuffer::remaining)
                 .toCompletableFuture();
-    }
-
-    private static ByteBuffer copy(ByteBuffer payload) {
-        return ByteBuffer.allocate(payload.remaining()).put(payload).flip();
     }
 
     /** One link, and no other is being made. */

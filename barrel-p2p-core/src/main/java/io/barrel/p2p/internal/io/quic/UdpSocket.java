@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
@@ -52,10 +53,11 @@ record UdpSocket(
                 throw new IOException("unknown host " + config.bindAddress());
             }
             DatagramChannel channel = kind.open();
-            // From here on the loop closes it.
             group.register(channel).syncUninterruptibly();
             boolean dontFragment = configure(kind, channel);
-            channel.bind(wanted).syncUninterruptibly();
+            channel.bind(wanted)
+                    .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
+                    .syncUninterruptibly();
             InetSocketAddress address = channel.localAddress();
             channel.eventLoop().execute(() -> Thread.currentThread().setName(threadName(address)));
             return new UdpSocket(kind, group, thread, channel, address, PathMtu.of(wanted.getAddress(), dontFragment));
@@ -143,6 +145,10 @@ record UdpSocket(
 
     /** Closes the channel and the loop and waits for it. */
     void close() {
+        // A loop that is shut down while it runs tasks does not close its channels.
+        if (channel.isOpen()) {
+            channel.close();
+        }
         shutDown(group, thread);
     }
 

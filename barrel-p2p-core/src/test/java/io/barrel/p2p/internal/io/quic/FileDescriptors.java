@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Scanner;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The open file descriptors of this process, as Linux reports them. */
@@ -18,25 +19,22 @@ final class FileDescriptors {
 
     private FileDescriptors() {}
 
-    /** UDP sockets of this process. */
-    static int udpSockets() {
+    /** Counts the UDP sockets that were opened after this call and are still open. Older ones may close at any time. */
+    static LongSupplier newUdpSockets() {
+        List<String> before = targets().toList();
+        return () -> udpSockets().filter(socket -> !before.contains(socket)).count();
+    }
+
+    private static Stream<String> udpSockets() {
         Set<String> udp = new HashSet<>();
         for (String table : new String[] {"/proc/self/net/udp", "/proc/self/net/udp6"}) {
             try (Stream<String> lines = Files.lines(Path.of(table))) {
-                lines.skip(1).forEach(line -> udp.add("socket:[" + inode(line) + "]"));
+                lines.skip(1).forEach(line -> udp.add("socket:[" + line.strip().split(" +", -1)[9] + "]"));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return (int) targets().filter(udp::contains).count();
-    }
-
-    private static String inode(String line) {
-        Scanner fields = new Scanner(line);
-        for (int i = 0; i < 9; i++) {
-            fields.next();
-        }
-        return fields.next();
+        return targets().filter(udp::contains);
     }
 
     /** All open descriptors. */

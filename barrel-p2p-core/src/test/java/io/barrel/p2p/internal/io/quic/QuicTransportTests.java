@@ -201,22 +201,22 @@ class QuicTransportTests {
     void dialledAndAcceptedLinksShareOneUdpSocket() {
         try (TransportTestNode b = TransportTestNode.start("b");
                 TransportTestNode c = TransportTestNode.start("c")) {
-            int before = FileDescriptors.udpSockets();
+            var sockets = FileDescriptors.newUdpSockets();
             try (TransportTestNode a = TransportTestNode.start("a")) {
                 a.link(b);
                 c.link(a);
                 assertThat(a.links).hasSize(2);
                 // Each new link also opens a socket for a moment, to probe the peer's port.
-                await().until(() -> FileDescriptors.udpSockets() - before == 1);
+                await().until(() -> sockets.getAsLong() == 1);
             }
-            await().until(() -> FileDescriptors.udpSockets() == before);
+            await().until(() -> sockets.getAsLong() == 0);
         }
     }
 
     @Test
     @Requires(HostFeature.PROC_FILE_SYSTEM)
     void closeSaysGoodbyeAndLeavesNoThreadAndNoSocket() {
-        int before = FileDescriptors.udpSockets();
+        var sockets = FileDescriptors.newUdpSockets();
         try (TransportTestNode b = TransportTestNode.start("b")) {
             TransportTestNode a = TransportTestNode.start("a");
             a.link(b);
@@ -226,12 +226,12 @@ class QuicTransportTests {
             a.close();
             a.close();
             await().until(() -> !loop.isAlive());
-            await().until(() -> FileDescriptors.udpSockets() - before == 1);
+            await().until(() -> sockets.getAsLong() == 1);
             assertThat(a.ends).contains(new LinkEnd(LinkEnd.By.US, CloseReason.SHUTDOWN));
             await().untilAsserted(
                             () -> assertThat(b.ends).contains(new LinkEnd(LinkEnd.By.PEER, CloseReason.SHUTDOWN)));
         }
-        await().until(() -> FileDescriptors.udpSockets() == before);
+        await().until(() -> sockets.getAsLong() == 0);
     }
 
     @Test
@@ -287,7 +287,7 @@ class QuicTransportTests {
                     error -> {
                         throw new AssertionError(error);
                     });
-            int sockets = FileDescriptors.udpSockets();
+            var sockets = FileDescriptors.newUdpSockets();
             assertThatThrownBy(() -> QuicTransport.bind(config)).isInstanceOfSatisfying(NodeStartException.class, e -> {
                 assertThat(e.kind()).isEqualTo(NodeStartException.Kind.BIND_FAILED);
                 assertThat(e).hasMessageContaining("127.0.0.1:" + a.address().port());
@@ -299,7 +299,7 @@ class QuicTransportTests {
                                 .startsWith("barrel-p2p-" + a.address().port()))
                         .as("only the loop that has the port")
                         .hasSize(1);
-                assertThat(FileDescriptors.udpSockets()).isEqualTo(sockets);
+                assertThat(sockets.getAsLong()).isZero();
             });
             assertThat(config.toString()).doesNotContain("PrivateKey");
         }
