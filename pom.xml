@@ -47,7 +47,7 @@
         <!-- The version of all modules. -->
         <revision>0.1.0-SNAPSHOT</revision>
         <!-- Counts releases, because the first ones share a version. Nodes report both, as version+number. -->
-        <release.number>4</release.number>
+        <release.number>5</release.number>
         <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
         <owner.name/>
         <owner.email/>
