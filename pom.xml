@@ -469,6 +469,20 @@
                                 </oldVersion>
                             </configuration>
                         </execution>
+                        <execution>
+                            <id>api-of-3bbcb1f</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/src/released/3bbcb1f/api/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
                     </executions>
                     <configuration>
                         <newVersion>

@@ -14,10 +14,11 @@ import java.util.zip.ZipInputStream;
 enum Release {
     V_99BA390("99ba390"),
     V_E3651F1("e3651f1"),
-    V_1538250("1538250");
+    V_1538250("1538250"),
+    V_3BBCB1F("3bbcb1f");
 
     /** The only one whose nodes can be in a cluster with current ones, and whose core is kept. */
-    static final Release PREVIOUS = V_1538250;
+    static final Release PREVIOUS = V_3BBCB1F;
 
     private final String id;
 
