@@ -17,6 +17,7 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.testsupport.Seeds;
+import io.barrel.testsupport.database.MemoryDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -11,7 +12,11 @@ import io.barrel.p2p.internal.runtime.engine.HeapSize;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.test.internal.memory.MemoryStore;
+import io.barrel.testsupport.database.MemoryDatabase;
+import io.barrel.testsupport.database.MemoryRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** An in-memory cluster whose nodes share a {@link MemoryDatabase}. It begins with one node that does not use it. */
 final class DatabaseCluster implements AutoCloseable {
@@ -41,6 +47,13 @@ final class DatabaseCluster implements AutoCloseable {
     private boolean withDatabase;
     private int lastIndex;
 
+    private final Map<Integer, MemoryRegistry> registries = new HashMap<>();
+    private final Map<Integer, TestNode> byIndex = new HashMap<>();
+    private @Nullable Registration registration;
+
+    /** The settings of a node that finds its peers in a registry. */
+    private record Registration(MemoryDatabase database, String cookie) {}
+
     DatabaseCluster(long seed, Duration tombstoneRetention) {
         ReplicaConfig replica =
                 ReplicaConfig.builder().tombstoneRetention(tombstoneRetention).build();
@@ -49,24 +62,65 @@ final class DatabaseCluster implements AutoCloseable {
                 .configure((node, index) -> {
                     lastIndex = index;
                     node.replica(replica).contactNodes(contacts).with(memory).with(new HeapSize(heap));
-                    if (withDatabase) {
-                        SharedStoreConfig config = new SharedStoreConfig(
-                                () -> database.of(index), RECONCILE_PERIOD, () -> policy, new SharedStoreView());
-                        views.put(index, config.view());
-                        node.with(config);
+                    if (registration != null) {
+                        register(node, index, registration);
+                    } else if (withDatabase) {
+                        node.with(store(database, index));
                     }
                 })
                 .inMemory();
         database.wallMillis = nodes.clock()::millis;
     }
 
+    private SharedStoreConfig store(MemoryDatabase tables, int index) {
+        SharedStoreConfig config =
+                new SharedStoreConfig(() -> tables.of(index), RECONCILE_PERIOD, () -> policy, new SharedStoreView());
+        views.put(index, config.view());
+        return config;
+    }
+
+    private void register(BarrelP2pConfig.Builder node, int index, Registration settings) {
+        SharedStoreConfig store = store(settings.database(), index);
+        MemoryRegistry registry = new MemoryRegistry(
+                settings.database(),
+                index,
+                store.view(),
+                settings.cookie(),
+                () -> byIndex.containsKey(index)
+                        && byIndex.get(index).p2p().synchronization().status().isSynchronized());
+        registries.put(index, registry);
+        node.with(store)
+                .discovery(List.of(registry))
+                .auth(AuthConfig.builder().cookie(Cookie.of(settings.cookie())).build());
+    }
+
     /** Starts a node with an empty disk, and does not wait for it. */
     TestNode start(boolean usesDatabase) {
         withDatabase = usesDatabase;
+        registration = null;
         contacts = nodes.nodes().stream().map(TestNode::contact).toList();
+        return add();
+    }
+
+    /** Starts a node with an empty disk that has no contacts but the registry of a database, and does not wait. */
+    TestNode startRegistered(MemoryDatabase tables, String cookie) {
+        registration = new Registration(tables, cookie);
+        contacts = List.of();
+        return add();
+    }
+
+    private TestNode add() {
         TestNode node = nodes.add();
         indexes.put(node, lastIndex);
+        byIndex.put(lastIndex, node);
         return node;
+    }
+
+    /** Starts a registered node again as a new process, with its disk, and does not wait for it. */
+    void restartRegistered(TestNode node) {
+        nodes.stop(node);
+        Objects.requireNonNull(registries.get(index(node))).onNewProcess();
+        nodes.restart(node);
     }
 
     /** Starts a node with an empty disk, and waits until it is ready. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.testsupport.Seeds;
+import io.barrel.testsupport.database.MemoryDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

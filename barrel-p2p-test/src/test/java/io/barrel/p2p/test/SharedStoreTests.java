@@ -16,6 +16,7 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.store.StoreException;
+import io.barrel.testsupport.database.MemoryDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.testsupport.database.MemoryDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,13 @@
-package io.barrel.p2p.test;
+package io.barrel.testsupport.database;
 
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Digest;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.map.MapRules;
+import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +19,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The table of a {@link SharedStore} in memory, which can be down, backed up and restored. */
-final class MemoryDatabase {
+/** The tables of a {@link SharedStore} and of a registry in memory, which can be down, backed up and copied. */
+public final class MemoryDatabase {
 
     private record Key(String stateName, ByteString key) {}
 
@@ -27,32 +29,56 @@ final class MemoryDatabase {
     private Map<Key, Stored> table = new LinkedHashMap<>();
 
     private Supplier<Map<Key, Stored>> reads = () -> table;
-    LongSupplier wallMillis = () -> 0;
+    public LongSupplier wallMillis = () -> 0;
 
     /** The indexes of the nodes that cannot reach it. */
-    IntPredicate unreachable = node -> false;
+    public IntPredicate unreachable = node -> false;
+
+    /** The indexes of the nodes that reach the store, but whose statements on the registry fail. */
+    public IntPredicate registryFails = node -> false;
 
     /** The indexes of the nodes whose writes take effect, but fail. */
-    IntPredicate losesResponses = node -> false;
+    public IntPredicate losesResponses = node -> false;
 
-    int statements;
-    int pagesRead;
+    public int statements;
+    public int pagesRead;
 
-    /** Returns what restores the present rows. */
-    Runnable backup() {
+    /** The table of {@link MemoryRegistry}. The ages of its rows are computed when they are read. */
+    final Map<NodeId, NodeRegistry.Row> registrations = new TreeMap<>();
+
+    /** The tag of the cookie on record; 0 if there is none. */
+    long cookieTag;
+
+    /** Another database with the present content of all tables, which every node can reach. */
+    public MemoryDatabase copy() {
+        MemoryDatabase copy = new MemoryDatabase();
+        copy.table.putAll(table);
+        copy.registrations.putAll(registrations);
+        copy.cookieTag = cookieTag;
+        copy.wallMillis = wallMillis;
+        return copy;
+    }
+
+    /** The nodes that have a row in the registry, expired or not. */
+    public Set<NodeId> registered() {
+        return Set.copyOf(registrations.keySet());
+    }
+
+    /** Returns what restores the present rows of the store. */
+    public Runnable backup() {
         Map<Key, Stored> copy = new LinkedHashMap<>(table);
         return () -> table = new LinkedHashMap<>(copy);
     }
 
     /** Serves rows from a replica that gets no more changes. Returns what ends that. */
-    Runnable freezeReads() {
+    public Runnable freezeReads() {
         Map<Key, Stored> copy = new LinkedHashMap<>(table);
         reads = () -> copy;
         return () -> reads = () -> table;
     }
 
     /** How many rows it has, without checkpoints, its identity and those that are set aside. */
-    long rows() {
+    public long rows() {
         return table.entrySet().stream()
                 .filter(row -> !row.getKey().stateName().equals(StoreIdentity.STATE))
                 .map(Map.Entry::getValue)
@@ -60,16 +86,16 @@ final class MemoryDatabase {
                 .count();
     }
 
-    long rowsSetAside() {
+    public long rowsSetAside() {
         return table.values().stream().filter(Stored::setAside).count();
     }
 
-    void bringBack() {
+    public void bringBack() {
         table.replaceAll((key, stored) -> new Stored(stored.row(), false));
     }
 
     /** The store of the node with that index. */
-    SharedStore of(int node) {
+    public SharedStore of(int node) {
         return new SharedStore() {
             private Stream<SharedRow> rowsOf(String stateName) {
                 statement();
