@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import io.barrel.testsupport.Release;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.URL;
@@ -16,7 +17,7 @@ final class ReleasedCore extends URLClassLoader {
         super(
                 Release.PREVIOUS.name(),
                 new URL[] {
-                    Release.PREVIOUS.unpackCore(directory).toUri().toURL(),
+                    Release.PREVIOUS.unpackJar("core", directory).toUri().toURL(),
                     StateNodeProgram.class.getProtectionDomain().getCodeSource().getLocation()
                 },
                 StateNode.class.getClassLoader());

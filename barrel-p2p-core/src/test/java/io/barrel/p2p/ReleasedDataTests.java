@@ -2,8 +2,11 @@ package io.barrel.p2p;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.backup.BackupException;
 import io.barrel.p2p.backup.ExportOptions;
 import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.claim.ClaimConfig;
@@ -24,6 +27,8 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Release;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,9 +40,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,7 +183,7 @@ class ReleasedDataTests {
 
         private static void assertMaps(BarrelP2p node) {
             assertThat(node.maps().maps()).extracting(MapStatus::name).containsExactly("flags", "prices");
-            assertFlagsAndPrices(node);
+            assertFlagsAndPrices(node, Map.of());
         }
 
         private static void assertRemindersAndJob(BarrelP2p node) {
@@ -246,21 +253,131 @@ class ReleasedDataTests {
         }
     }
 
-    /** The nodes stopped on 2026-12-28 at 07:55 UTC. The backup and the exports are of the first. */
+    /** The nodes stopped on 2026-12-28 at 07:55 UTC. */
     @Nested
-    class Of1538250 {
+    class Of1538250 extends WithExports {
 
         private static final Map<NodeId, String> KEYS = Map.of(
                 N1, "5a5c33d5c85cf8799abe3cc862e80f061c347e79b66a6657acd606f342e5296e",
                 N2, "7eb5de18beeab3922f559050db2c2373fb741d8be7c857e8edbea70a880d45ff",
                 N3, "80d64d561c0e6061e5aabf7edd0cc5cc82bb2ad5b5d6f1be78560b85abb5299b");
 
+        Of1538250() {
+            super(Release.V_1538250, "2026-12-28T07:55:29.216Z", "2026-12-28T07:55:35Z", "2026-12-28T07:55:41.115Z");
+        }
+
+        @Override
+        void assertKeys(BarrelP2p node, NodeId self) {
+            assertKeyAndPins(node, self, KEYS);
+        }
+    }
+
+    /**
+     * The nodes stopped on 2026-12-30 at 12:50 UTC. Then each ran alone: the first pinned one name and revoked another,
+     * the second rotated its identity, and the third was killed after a write that only its {@code -wal} file has.
+     */
+    @Nested
+    class Of3bbcb1f extends WithExports {
+
+        private static final String KEY1 = "cf9252bc9fbd01ba1e04882ee5c270de27af16b2c2663ddf4d23b2e9c0fbdd64";
+        private static final String KEY2 = "67c63b4cad33fb2de41cf4255be44fd0d04ba3c5717b7bd8367ceeb209a3b8cb";
+        private static final String KEY2_BEFORE = "0e351a093cd1f94b9494ed2c935afd4c364def54e5e04e75ac769026fbba40d6";
+        private static final String KEY3 = "977a50969b9d9f1e8938727e9c12592da444581d43794fcb569cce56d825d87d";
+        private static final String ADMIN_KEY = "21fe31dfa154a261626bf854046fd2271b7bed4b6abe45aa58877ef47f9721b9";
+
+        Of3bbcb1f() {
+            super(Release.V_3BBCB1F, "2026-12-30T12:49:50.609Z", "2026-12-30T12:49:55Z", "2026-12-30T12:50:01.109Z");
+        }
+
+        @Override
+        void assertKeys(BarrelP2p node, NodeId self) {
+            String first = N1 + " " + KEY1 + " TOFU";
+            String second = N2 + " " + KEY2_BEFORE + " TOFU";
+            String third = N3 + " " + KEY3 + " TOFU";
+            Map<NodeId, List<String>> pins = Map.of(
+                    N1, List.of(second, third, "admin@released " + ADMIN_KEY + " OPERATOR"),
+                    N2, List.of(first, third),
+                    N3, List.of(first, second));
+
+            assertThat(node.node().orElseThrow().fingerprint())
+                    .isEqualTo(Map.of(N1, KEY1, N2, KEY2, N3, KEY3).get(self));
+            assertThat(pins(node)).containsExactlyInAnyOrderElementsOf(pins.get(self));
+        }
+
+        @Override
+        Map<String, String> laterFlags(BarrelP2p node) {
+            return node.node().orElseThrow().self().node().equals(N3) ? Map.of("last", "only in the log") : Map.of();
+        }
+
+        @Test
+        void revocationStaysInForce() {
+            NodeId thief = NodeId.of("thief@released");
+
+            BarrelP2p node = start(N1, nextDay);
+
+            assertThat(node.revocations().all())
+                    .extracting(Revocation::node, Revocation::reason, Revocation::issuer, Revocation::effect)
+                    .containsExactly(tuple(thief, "lost laptop ✓", N1, Revocation.Effect.IN_FORCE));
+            assertThat(node.revocations().isRevoked(thief)).isTrue();
+        }
+
+        @Test
+        void rotatedNodeIsAdmittedByItsSuccession() {
+            // QUIC checks the certificates with the clock of the system, so no other clock is of use here.
+            BarrelP2p n1 = launch(N1, new QuicRuntime(), withCookie());
+            launch(N2, new QuicRuntime(), withCookie().contactNodes(List.of(contact(n1))));
+
+            await().atMost(AWAIT_TIMEOUT).until(() -> n1.roster().count(MemberStatus.ALIVE) == 2);
+            assertThat(pins(n1)).contains(N2 + " " + KEY2 + " SUCCESSION");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"export-marked.jsonl, export.jsonl", "export-marked-removals.jsonl, export-removals.jsonl"})
+        void markedExportIsImportedOnlyWithItsLastLine(String file, String expectedExport) throws IOException {
+            String whole = Files.readString(base.resolve(file));
+            String cut = whole.substring(0, whole.stripTrailing().lastIndexOf('\n') + 1);
+            BarrelP2p node = startNewBeside(file);
+
+            assertThatExceptionOfType(BackupException.class)
+                    .isThrownBy(() -> node.backups()
+                            .importLines(
+                                    new ByteArrayInputStream(cut.getBytes(StandardCharsets.UTF_8)),
+                                    ImportMode.KEEP_VERSIONS));
+            assertThat(export(node)).isEmpty();
+
+            assertImports(node, file, expectedExport);
+        }
+    }
+
+    /** Releases whose nodes wrote the same entries at other times. The backup and the exports are of the first node. */
+    abstract class WithExports {
+
         /** The job is kept for 7 days, and the tombstones for 10. */
-        private final SkippingClock nextDay = new SkippingClock(Instant.parse("2026-12-29T00:00:00Z"));
+        final SkippingClock nextDay;
+
+        private final Release release;
+        private final String renewedFor;
+        private final Instant firstTick;
+        private final Instant pausedSince;
+
+        WithExports(Release release, String renewedFor, String firstTick, String pausedSince) {
+            this.release = release;
+            this.renewedFor = renewedFor;
+            this.firstTick = Instant.parse(firstTick);
+            this.pausedSince = Instant.parse(pausedSince);
+            this.nextDay = new SkippingClock(this.pausedSince.plus(Duration.ofDays(1)));
+        }
+
+        abstract void assertKeys(BarrelP2p node, NodeId self);
+
+        /** The flags that only this node has, because it wrote them after the exports. */
+        Map<String, String> laterFlags(BarrelP2p node) {
+            return Map.of();
+        }
 
         @BeforeEach
         void unpack() throws IOException {
-            Release.V_1538250.unpackData(base);
+            release.unpackData(base);
         }
 
         @ParameterizedTest
@@ -286,12 +403,18 @@ class ReleasedDataTests {
             "backup.db, export.jsonl"
         })
         void newNodeImports(String file, String expectedExport) throws IOException {
+            assertImports(startNewBeside(file), file, expectedExport);
+        }
+
+        BarrelP2p startNewBeside(String file) throws IOException {
             Path store = Files.createDirectories(
                     base.resolve("new/data/store"),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.copy(base.resolve(file), store.resolve(file));
-            BarrelP2p node = startSynchronized(NodeId.of("new@released"));
+            return startSynchronized(NodeId.of("new@released"));
+        }
 
+        void assertImports(BarrelP2p node, String file, String expectedExport) {
             assertThat(node.backups().importFile(file, ImportMode.KEEP_VERSIONS).refusals())
                     .isEmpty();
 
@@ -305,10 +428,10 @@ class ReleasedDataTests {
         private void assertStartsWithEverything(NodeId self) {
             BarrelP2p node = startSynchronized(self);
 
-            assertKeyAndPins(node, self, KEYS);
+            assertKeys(node, self);
             await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 assertMaps(node);
-                assertReminders(node, "2026-12-28T07:55:29.216Z n3@released 1 ok");
+                assertReminders(node, renewedFor + " n3@released 1 ok");
                 assertJob(node);
                 assertExports(node, "export-removals.jsonl");
             });
@@ -316,11 +439,11 @@ class ReleasedDataTests {
             assertThat(node.store().problem()).isEmpty();
         }
 
-        private static void assertMaps(BarrelP2p node) {
+        private void assertMaps(BarrelP2p node) {
             assertThat(node.maps().maps())
                     .extracting(MapStatus::name)
                     .containsExactly("flags", "photos", "prices", "stock");
-            assertFlagsAndPrices(node);
+            assertFlagsAndPrices(node, laterFlags(node));
             assertThat(snapshot(node, "stock")).isEqualTo(Map.of("after", "two\r\nlines \"\\ 9007199254740993"));
             assertThat(node.maps()
                             .map("photos", MapFormat.TEXT, MapFormat.BYTES)
@@ -340,16 +463,13 @@ class ReleasedDataTests {
             });
         }
 
-        private static void assertJob(BarrelP2p node) {
-            assertReport(node, "2026-12-28T07:55:35Z", "2026-12-28T07:55:40Z");
-            assertThat(node.schedules().jobs().get(0).pausedSince())
-                    .hasValue(Instant.parse("2026-12-28T07:55:41.115Z"));
+        private void assertJob(BarrelP2p node) {
+            assertReport(node, firstTick.toString(), firstTick.plusSeconds(5).toString());
+            assertThat(node.schedules().jobs().get(0).pausedSince()).hasValue(pausedSince);
         }
 
         /** Only an export shows versions, tombstones, expiry times and the options of reminders. */
         private void assertExports(BarrelP2p node, String file) throws IOException {
-            ByteArrayOutputStream export = new ByteArrayOutputStream();
-            node.backups().export(ExportOptions.builder().removals(true).build(), export);
             // The later clear() of its map supersedes the tombstone of this key.
             List<String> expected = Files.readAllLines(base.resolve(file)).stream()
                     .filter(line -> !line.contains("\"key\":\"before\""))
@@ -357,7 +477,10 @@ class ReleasedDataTests {
                             .replace("\u00df", "\\u00df")
                             .replace("\u2713", "\\u2713"))
                     .toList();
-            assertThat(export.toString(StandardCharsets.UTF_8).lines()).containsExactlyInAnyOrderElementsOf(expected);
+            Set<String> later = laterFlags(node).keySet();
+            assertThat(export(node))
+                    .filteredOn(line -> later.stream().noneMatch(key -> line.contains("\"key\":\"" + key + "\"")))
+                    .containsExactlyInAnyOrderElementsOf(expected);
         }
 
         private BarrelP2p startSynchronized(NodeId name) {
@@ -365,6 +488,12 @@ class ReleasedDataTests {
             assertThat(node.synchronization().whenSynchronized()).succeedsWithin(AWAIT_TIMEOUT);
             return node;
         }
+    }
+
+    private static List<String> export(BarrelP2p node) throws IOException {
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        node.backups().export(ExportOptions.builder().removals(true).build(), export);
+        return export.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
     private static void assertKeyAndPins(BarrelP2p node, NodeId self, Map<NodeId, String> keys) {
@@ -376,9 +505,11 @@ class ReleasedDataTests {
                         .toList());
     }
 
-    private static void assertFlagsAndPrices(BarrelP2p node) {
+    private static void assertFlagsAndPrices(BarrelP2p node, Map<String, String> laterFlags) {
+        Map<String, String> flags = new HashMap<>(Map.of("beta", "true", "größe", "groß ✓"));
+        flags.putAll(laterFlags);
         assertThat(node.maps().maps()).extracting(MapStatus::hidden).containsOnly(0);
-        assertThat(snapshot(node, "flags")).isEqualTo(Map.of("beta", "true", "größe", "groß ✓"));
+        assertThat(snapshot(node, "flags")).isEqualTo(flags);
         assertThat(snapshot(node, "prices")).isEqualTo(Map.of("tea", "120", "empty", "", "offer", "99"));
     }
 
@@ -405,14 +536,15 @@ class ReleasedDataTests {
     }
 
     private BarrelP2p start(NodeId name, SkippingClock clock) {
-        return launch(
-                name,
-                new WallClockRuntime(clock),
-                BarrelP2pConfig.builder()
-                        .with(ClaimConfig.builder()
-                                .arrivalTimeout(Duration.ofSeconds(1))
-                                .build())
-                        .auth(AuthConfig.builder().cookie(Cookie.of("released")).build()));
+        return launch(name, new WallClockRuntime(clock), withCookie());
+    }
+
+    private static BarrelP2pConfig.Builder withCookie() {
+        return BarrelP2pConfig.builder()
+                .with(ClaimConfig.builder()
+                        .arrivalTimeout(Duration.ofSeconds(1))
+                        .build())
+                .auth(AuthConfig.builder().cookie(Cookie.of("released")).build());
     }
 
     private BarrelP2p launch(NodeId name, NodeRuntime runtime, BarrelP2pConfig.Builder config) {

@@ -2,12 +2,12 @@ package io.barrel.p2p;
 
 import io.barrel.testsupport.ChildProcess;
 import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Release;
 import io.barrel.testsupport.Timeouts;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** A node of a release, in a process with its core and with today's dependencies. Used by one thread. */
 final class ReleasedNode extends ChildProcess {
@@ -24,7 +24,7 @@ final class ReleasedNode extends ChildProcess {
     /** The same with another cookie. */
     ReleasedNode(Release release, Path directory, String name, String contact, String cookie) throws IOException {
         super(
-                Command.lightJava("-Xmx96m", "-cp", classPath(release.unpackCore(directory)))
+                Command.lightJava("-Xmx96m", "-cp", release.classPath(directory, Map.of("core", BarrelP2p.class)))
                         .args(ReleasedNodeMain.class.getName())
                         .args(name, directory.resolve("data").toString(), contact, cookie)
                         .interactive()
@@ -34,33 +34,6 @@ final class ReleasedNode extends ChildProcess {
 
     static Path log(Path directory) {
         return directory.resolve("node.log");
-    }
-
-    /** That of this process, with the release in the place of today's core. */
-    private static String classPath(Path core) {
-        try {
-            String today = Path.of(BarrelP2p.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-            StringBuilder path = new StringBuilder(core.toString());
-            int replaced = 0;
-            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-                if (Path.of(entry).toString().equals(today)) {
-                    replaced++;
-                } else {
-                    path.append(File.pathSeparatorChar).append(entry);
-                }
-            }
-            if (replaced != 1) {
-                throw new IllegalStateException(today + " is " + replaced + " times on the class path");
-            }
-            return path.toString();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Sends a line and returns the response. */

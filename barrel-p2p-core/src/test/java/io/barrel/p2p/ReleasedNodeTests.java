@@ -21,6 +21,7 @@ import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
