@@ -34,6 +34,7 @@ import jdk.internal.org.objectweb.asm.tree.MethodNode;
  * <pre>
  * api/ARTIFACT.jar   the documented API without code: what programs were compiled with
  * core.jar.gz        the core without debug information: runs as a node of the release
+ * starter.jar.gz     the starter without its console: runs with that core as an application of the release
  * </pre>
  */
 final class Keep {
@@ -48,6 +49,9 @@ final class Keep {
 
     /** A type of ours in a descriptor or in a generic signature, where a dot may precede the name of a nested one. */
     private static final Pattern OURS = Pattern.compile("L(io/barrel/[\\w/$]+)");
+
+    /** The files of a jar that are read when it runs. */
+    private static final Pattern NEEDED = Pattern.compile("io/|META-INF/(spring|services)");
 
     /** Marks a public member that is not API. */
     private static final String INTERNAL_API = "Lio/barrel/p2p/internal/base/InternalApi;";
@@ -68,8 +72,16 @@ final class Keep {
         }
         Map<String, byte[]> core = files(jar(jars, ARTIFACTS.get(0)));
         core.replaceAll((name, file) -> name.endsWith(".class") ? bytes(node(file, 0)) : file);
-        // Compressed as a whole it is half as large as a jar, which compresses each class alone.
-        write(core, 0, new GZIPOutputStream(Files.newOutputStream(kept.resolve("core.jar.gz"))));
+        compress(core, kept.resolve("core.jar.gz"));
+        // Spring needs the names of parameters, which count as debug information.
+        Map<String, byte[]> starter = files(jar(jars, ARTIFACTS.get(1)));
+        starter.keySet().removeIf(name -> name.contains("/console/"));
+        compress(starter, kept.resolve("starter.jar.gz"));
+    }
+
+    /** Compressed as a whole it is half as large as a jar, which compresses each class alone. */
+    private static void compress(Map<String, byte[]> files, Path target) throws IOException {
+        write(files, 0, new GZIPOutputStream(Files.newOutputStream(target)));
     }
 
     private Keep(Path page) throws IOException {
@@ -102,7 +114,7 @@ final class Keep {
         Map<String, byte[]> files = new TreeMap<>();
         try (ZipFile file = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : (Iterable<ZipEntry>) file.stream().map(ZipEntry.class::cast)::iterator) {
-                if (entry.getName().startsWith("io/") && !entry.isDirectory()) {
+                if (NEEDED.matcher(entry.getName()).lookingAt() && !entry.isDirectory()) {
                     files.put(entry.getName(), file.getInputStream(entry).readAllBytes());
                 }
             }

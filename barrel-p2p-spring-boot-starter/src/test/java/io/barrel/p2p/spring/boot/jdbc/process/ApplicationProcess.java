@@ -29,8 +29,14 @@ public final class ApplicationProcess extends ChildProcess {
 
     /** Starts one and returns at once. It works in the directory, and logs to {@code <name>.log} there. */
     public ApplicationProcess(String mainClass, Path directory, String name, List<String> properties) {
+        this(System.getProperty("java.class.path"), mainClass, directory, name, properties);
+    }
+
+    /** The same with another class path than that of the tests. */
+    public ApplicationProcess(
+            String classPath, String mainClass, Path directory, String name, List<String> properties) {
         super(
-                Command.lightJava("-Xms256m", "-Xmx256m")
+                Command.lightJava("-Xms256m", "-Xmx256m", "-cp", classPath)
                         .args(mainClass, "--process=" + name)
                         .args("--spring.main.web-application-type=none", "--spring.main.banner-mode=off")
                         .args(properties.stream().map("--"::concat).toList())
