@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Connects broadcasts with the other protocols of a node: they use the edges of the overlay, and carry the updates of
@@ -35,9 +36,14 @@ final class NodeGossip {
     /**
      * Creates the gossip layer without broadcasts.
      *
+     * @param isDead whether this node shows a member as dead; a new neighbour does not get its claims to be alive
      * @param internalBroadcasts gets broadcasts of other nodes on internal topics, as a step of their own
      */
-    NodeGossip(MachineContext context, HyParView membership, Consumer<Broadcast> internalBroadcasts) {
+    NodeGossip(
+            MachineContext context,
+            HyParView membership,
+            Predicate<NodeId> isDead,
+            Consumer<Broadcast> internalBroadcasts) {
 
         this.context = context;
         this.self = context.settings.self().node();
@@ -49,6 +55,7 @@ final class NodeGossip {
                 context.ports.random(),
                 context.ports.links()::isCongested,
                 peer -> context.ports.links().isCapable(peer, Plumtree.CAPABILITY),
+                push -> push.topic().equals(NodeRoster.ROSTER) && isDead.test(push.origin()),
                 context.effects.nested(this::frame, timer -> timer, this::apply));
         this.origins =
                 new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::onRefused);

@@ -86,7 +86,8 @@ public final class NodeMachine {
         this.context = new MachineContext(settings, ports, effects);
         this.steps = context.steps;
         this.overlay = new NodeOverlay(context, this::onEvent);
-        this.gossip = new NodeGossip(context, overlay.membership(), this::onInternalBroadcast);
+        this.gossip = new NodeGossip(
+                context, overlay.membership(), node -> roster().view().isDead(node), this::onInternalBroadcast);
         this.time = new NodeTime(settings, ports, effects);
         this.roster = new NodeRoster(context, time, gossip::publish, this::apply);
         this.leaveProtocol = new LeaveProtocol(gossip.tree(), roster.roster(), ports.random(), effects);

@@ -36,6 +36,7 @@ class OriginValidatorTests {
             new SplittableRandom(1),
             node -> false,
             peer -> true,
+            push -> false,
             new RecordingEffects<>(gossiped::add));
     private final OriginValidator origins = new OriginValidator(SELF, gossip, KEPT, outputs::add);
 

@@ -55,6 +55,7 @@ public final class Plumtree {
     private final GossipConfig config;
     private final RandomGenerator random;
     private final Predicate<NodeId> congested;
+    private final Predicate<Push> outdated;
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final PushPeers tree = new PushPeers();
     private final PruneArbiter pruneArbiter = new PruneArbiter();
@@ -77,6 +78,7 @@ public final class Plumtree {
      *     it first
      * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
      * @param capable whether a peer has the {@link #CAPABILITY}
+     * @param outdated whether a recent broadcast is no longer true, so that it is not announced over a new edge or link
      * @param effects through which it acts
      */
     public Plumtree(
@@ -85,11 +87,13 @@ public final class Plumtree {
             RandomGenerator random,
             Predicate<NodeId> congested,
             Predicate<NodeId> capable,
+            Predicate<Push> outdated,
             Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.self = self;
         this.config = config;
         this.random = random;
         this.congested = congested;
+        this.outdated = outdated;
         this.effects = effects;
         this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers(), capable);
         this.seen = new SeenIds(config.cacheAge().toMillis());
@@ -346,7 +350,8 @@ public final class Plumtree {
     }
 
     private void reannounce(NodeId peer, long now) {
-        cache.newest(GossipMessage.MAX_IDS, now - REANNOUNCE_MILLIS, owedSince(peer))
+        cache.newest(GossipMessage.MAX_IDS, now - REANNOUNCE_MILLIS, owedSince(peer)).stream()
+                .filter(outdated.negate())
                 .forEach(push -> announcements.add(peer, new Announcement(push.id(), push.round())));
     }
 

@@ -191,7 +191,9 @@ final class AntiEntropy {
     }
 
     private boolean isUnwanted(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
-        return table.isCleared(entry) || (peer != null && peer.full() && !listener.freesCapacity(entry));
+        return table.isCleared(entry)
+                || table.policy.isWithheld(entry)
+                || (peer != null && peer.full() && !listener.freesCapacity(entry));
     }
 
     /** Ends the sync session and begins the next one that waits. */

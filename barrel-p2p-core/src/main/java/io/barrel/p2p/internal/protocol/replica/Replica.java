@@ -170,7 +170,7 @@ public final class Replica {
     }
 
     /** Syncs with all neighbours of this node within a second, once for any number of calls. */
-    void syncSoon(NodeId self) {
+    public void syncSoon(NodeId self) {
         antiEntropy.propagateSoon(self);
     }
 

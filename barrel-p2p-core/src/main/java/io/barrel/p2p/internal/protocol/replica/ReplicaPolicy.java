@@ -37,6 +37,14 @@ public interface ReplicaPolicy {
         return false;
     }
 
+    /**
+     * Whether anti-entropy sends this entry to no peer for now. It still counts in digests, so a sync session finds the
+     * difference and completes without it. By default false.
+     */
+    default boolean isWithheld(ReplicaEntry entry) {
+        return false;
+    }
+
     /** When an entry was written, in milliseconds since 1970; 0 if it does not say so. By default 0. */
     default long writtenAt(ReplicaEntry entry) {
         return 0;

@@ -41,7 +41,8 @@ final class MemberStore {
                 config.maxClockSkew().toMillis(),
                 context.config().deadRetention().toMillis(),
                 this::entryOf,
-                this::hasCapacity);
+                this::hasCapacity,
+                context.view()::isDead);
         this.replica = new Replica(
                 config,
                 policy,
@@ -92,6 +93,11 @@ final class MemberStore {
     void putAndBroadcast(MemberEntry member, long now) {
         putLocal(member, now);
         context.broadcast(new RosterBroadcast.Delta(List.of(RosterCodec.encode(member))));
+    }
+
+    /** Syncs with all neighbours within a second. */
+    void syncSoon() {
+        replica.syncSoon(context.self());
     }
 
     /** Returns to an earlier entry, if no other node knows the later one. Broadcasts nothing. */

@@ -6,10 +6,12 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which entries of other nodes the roster accepts, and which members it removes. */
@@ -32,6 +34,7 @@ final class RosterPolicy implements ReplicaPolicy {
     private final long retentionMillis;
     private final Function<ReplicaEntry, @Nullable ReplicaEntry> lookup;
     private final BooleanSupplier hasCapacity;
+    private final Predicate<NodeId> shownDead;
     private long leftHorizon;
     private long deadHorizon;
 
@@ -40,18 +43,21 @@ final class RosterPolicy implements ReplicaPolicy {
      *
      * @param lookup returns the present entry with the same key; null if there is none
      * @param hasCapacity whether another member may be added
+     * @param shownDead whether this node shows a member as dead, whatever its entry says
      */
     RosterPolicy(
             LongSupplier wallMillis,
             long maxSkewMillis,
             long retentionMillis,
             Function<ReplicaEntry, @Nullable ReplicaEntry> lookup,
-            BooleanSupplier hasCapacity) {
+            BooleanSupplier hasCapacity,
+            Predicate<NodeId> shownDead) {
         this.wallMillis = wallMillis;
         this.maxSkewMillis = maxSkewMillis;
         this.retentionMillis = retentionMillis;
         this.lookup = lookup;
         this.hasCapacity = hasCapacity;
+        this.shownDead = shownDead;
     }
 
     @Override
@@ -115,6 +121,15 @@ final class RosterPolicy implements ReplicaPolicy {
         // News of a departure counts even if it is late: the member would stay alive otherwise.
         boolean isNews = known != null && !known.equals(entry);
         return isOld(since) || (!isNews && since < horizon);
+    }
+
+    /**
+     * A node that has presumed a member dead in isolation does not know whether it is alive or dead, because it may
+     * have been cut off itself. It passes the member on when the member has answered or the cluster has decided.
+     */
+    @Override
+    public boolean isWithheld(ReplicaEntry entry) {
+        return RosterCodec.status(entry).isPresent() && shownDead.test(MemberStore.nodeOf(entry.key()));
     }
 
     /** Lets all but the latest departed members expire. Nodes with the same entries choose the same. */

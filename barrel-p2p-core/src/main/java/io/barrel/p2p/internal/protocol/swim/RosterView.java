@@ -58,6 +58,12 @@ public final class RosterView implements Roster {
         return members.get(node);
     }
 
+    /** Whether a member is shown as dead, by the verdict of the cluster or of this node alone. */
+    public boolean isDead(NodeId node) {
+        ReplicaEntry entry = members.get(node);
+        return entry != null && RosterCodec.status(entry) == MemberStatus.DEAD;
+    }
+
     /** The liveness in the version of a member's entry; null if none. Only a departed one is decoded: a hot path. */
     @Nullable
     MemberLiveness liveness(NodeId node) {

@@ -62,17 +62,21 @@ final class SuspicionProtocol {
         }
     }
 
-    /** Another node says that it cannot reach a member, or that the member is dead. */
+    /**
+     * Another node says that it cannot reach a member, or that the member is dead. An accusation is no evidence of
+     * life, so it does not make a member present that is unknown or gone.
+     */
     void onReceived(MemberEntry received, long now) {
-        if (received.status() == MemberStatus.DEAD && suspicions.isOldEnoughToConfirm(received, now)) {
+        MemberEntry held = store.member(received.node());
+        boolean absent = held == null || !held.status().isPresent();
+        if (received.status() == MemberStatus.DEAD && (absent || suspicions.isOldEnoughToConfirm(received, now))) {
             store.putLocal(received, now);
             return;
         }
         // A death without a suspicion before it counts as an accusation.
         MemberEntry accusation =
                 received.with(MemberStatus.SUSPECT, received.since(), received.accuser(), received.reason());
-        MemberEntry held = store.member(received.node());
-        if (held == null || !held.supersedes(accusation)) {
+        if (held != null && !absent && !held.supersedes(accusation)) {
             if (suspicions.accuse(accusation, held, now)) {
                 members.onAccusedAgain(accusation);
             }
@@ -161,6 +165,10 @@ final class SuspicionProtocol {
     }
 
     private void suspectLocally(MemberEntry suspect) {
+        if (context.view().isDead(suspect.node())) {
+            // It was presumed dead in an earlier isolation, and has not answered since.
+            return;
+        }
         members.setOverride(suspect);
         // If this node is the only one alive, there is no other that could confirm a closed port, or still hear the
         // member.
@@ -177,6 +185,8 @@ final class SuspicionProtocol {
         MemberEntry override = members.overrideOf(node);
         if (override != null && override.status() != MemberStatus.ALIVE) {
             members.clearOverride(node, store.entryOf(node));
+            // Its entry may have been withheld from the neighbours.
+            store.syncSoon();
             MemberEntry held = store.member(node);
             if (held != null) {
                 // While it was presumed dead, suspicions of other nodes were ignored.

@@ -38,6 +38,7 @@ public final class PlumtreeFixture {
                 new SplittableRandom(7),
                 congested::contains,
                 peer -> !peer.name().equals("old"),
+                push -> false,
                 new RecordingEffects<>(this::on));
     }
 

@@ -68,6 +68,7 @@ final class PlumtreeNet {
                     random.split(),
                     peer -> random.nextDouble() < congestion,
                     peer -> true,
+                    push -> false,
                     new RecordingEffects<>(this::on));
         }
 

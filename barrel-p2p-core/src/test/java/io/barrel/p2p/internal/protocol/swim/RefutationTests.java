@@ -303,6 +303,7 @@ class RefutationTests extends RosterFixture {
             NodeId suspect = node("y" + i);
             self.recentlySeen.add(suspect);
             MemberEntry entry = RosterNet.alive("y" + i, INCARNATION, 0);
+            self.deliver(suspect, entry);
             self.deliver(A, entry.with(MemberStatus.SUSPECT, EPOCH, A, SuspicionReason.LINK_LOST));
         }
         assertThat(self.timers.keySet())

@@ -226,6 +226,24 @@ class RosterLifecycleTests extends RosterFixture {
     }
 
     @Test
+    void presumedDeadMemberIsPassedOnWithinASecondOfItsAnswer() {
+        know();
+        isolate();
+        self.lose(X);
+        millis(5_000);
+        Node newcomer = net.start("newcomer");
+        net.link(self, newcomer);
+        millis(50);
+        assertThat(newcomer.roster.hasCompletedSync()).isTrue();
+        assertThat(newcomer.roster.view().member(X)).isEmpty();
+
+        self.handle(roster -> roster.onProbeEnded(X, true));
+        millis(1_050);
+
+        assertThat(newcomer.events(MemberUp.class)).contains(new MemberUp(X, INCARNATION));
+    }
+
+    @Test
     void presumedDeadMemberThatHasRestartedIsUpOnlyWithItsNewIncarnation() {
         know();
         isolate();
@@ -319,7 +337,7 @@ class RosterLifecycleTests extends RosterFixture {
     @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18})
     void upAndDownAlternate(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < 800; i++) {
             MemberEntry entry = RosterNet.alive("x", INCARNATION + i / 40, random.nextInt(4));
             switch (random.nextInt(5)) {
                 case 0, 1 -> self.deliver(X, entry);
