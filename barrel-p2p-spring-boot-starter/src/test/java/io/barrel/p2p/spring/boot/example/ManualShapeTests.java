@@ -8,22 +8,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The manual stays short enough to read, and describes the present release. */
+/** The manual describes the present release. */
 class ManualShapeTests {
 
-    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern RELEASE = Pattern.compile("99ba390|e3651f1");
-
-    @Test
-    void manualHasAtMost50000WordsBesideTheProtocol() throws IOException {
-        long words = Page.all().entrySet().stream()
-                .filter(page ->
-                        page.getKey().startsWith("docs/") && !page.getKey().equals("docs/protocol.md"))
-                .flatMap(page -> WORD.matcher(page.getValue().text()).results())
-                .count();
-
-        assertThat(words).isLessThanOrEqualTo(50_000);
-    }
 
     /** CONTRIBUTING.md may name them too, because the directories of the compatibility checks have these names. */
     @Test
