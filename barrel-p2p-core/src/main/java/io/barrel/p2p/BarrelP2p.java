@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.lock.Locks;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.Capabilities;
 import io.barrel.p2p.internal.runtime.NodeLifecycle;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
@@ -218,6 +219,16 @@ public final class BarrelP2p implements AutoCloseable {
     @InternalApi
     public Problems problems() {
         return shared.problems;
+    }
+
+    /**
+     * Whether its cluster accepts the node. A stopped node is searching.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public JoinStatus joinStatus() {
+        return lifecycle.running().map(NodeEngine::joinStatus).orElse(JoinStatus.SEARCHING);
     }
 
     /**

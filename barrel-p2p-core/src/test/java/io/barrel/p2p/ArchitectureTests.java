@@ -109,6 +109,17 @@ class ArchitectureTests {
             })
             .because("a reader who knows a layer need not know those above it");
 
+    @ArchTest
+    static final ArchRule engineDoesNotKnowTheDatabase = noClasses()
+            .that()
+            .resideInAPackage(INTERNAL + ".runtime.engine")
+            .and()
+            .doNotHaveSimpleName("NodeContext")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.(SharedStore(Config|Driver|View)?|StartupCheck)(\\$.*)?")
+            .because("the context chooses a Durability once, and the engine uses that");
+
     /** A documented type has no layer: it stands for the internal classes that it uses. */
     private static Set<JavaClass> internalsUsedBy(JavaClass user, Set<JavaClass> visited) {
         Set<JavaClass> internals = new HashSet<>();

@@ -4,6 +4,7 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.MessageEffects;
 import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.node.NodeInput;
@@ -103,6 +104,11 @@ record SimDriver(SimNetwork network, SimLinks links, SimNode node) implements No
     @Override
     public void joinThroughUnknownSeed() {
         links.joinThroughUnknownSeed(node, network.contactsOf(node));
+    }
+
+    @Override
+    public void onJoinStatus(JoinStatus status) {
+        // Only the synchronization follows it here: a simulated node has no database and no readiness.
     }
 
     @Override

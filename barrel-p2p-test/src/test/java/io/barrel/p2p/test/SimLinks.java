@@ -142,7 +142,7 @@ final class SimLinks {
         if (next >= choice.size()) {
             network.after(10, node, () -> {
                 network.input(node, new MembershipInput.NoContact());
-                network.input(node, new NodeInput.ContactsTried(failureOf(node, choice)));
+                network.input(node, failureOf(node, choice, ContactSearchResult.NO_CONTACT));
             });
             return;
         }
@@ -163,13 +163,13 @@ final class SimLinks {
         });
     }
 
-    private ContactSearchResult failureOf(SimNode node, List<SimNode> contacts) {
-        if (contacts.stream()
-                .anyMatch(contact ->
-                        contact.isResponsive() && paths.canConnect(node, contact) && clocksDiffer(node, contact))) {
-            return ContactSearchResult.REFUSED;
-        }
-        return contacts.isEmpty() ? ContactSearchResult.NO_CONTACT : ContactSearchResult.UNANSWERED;
+    private NodeInput.ContactsTried failureOf(SimNode node, List<SimNode> contacts, ContactSearchResult ifNone) {
+        long refusals = contacts.stream()
+                .filter(contact ->
+                        contact.isResponsive() && paths.canConnect(node, contact) && clocksDiffer(node, contact))
+                .count();
+        return new NodeInput.ContactsTried(
+                contacts.isEmpty() ? ifNone : ContactSearchResult.UNANSWERED, (int) refusals);
     }
 
     private void joinThrough(SimNode node, SimNode contact, boolean requested) {
@@ -211,7 +211,7 @@ final class SimLinks {
         network.after(
                 unknown.isEmpty() ? 10 : dialTimeout(),
                 node,
-                () -> network.input(node, new NodeInput.ContactsTried(ContactSearchResult.UNANSWERED)));
+                () -> network.input(node, failureOf(node, unknown, ContactSearchResult.UNANSWERED)));
     }
 
     /** Links to a contact that answers, without joining through it. */

@@ -1,5 +1,6 @@
 package io.barrel.testsupport.database;
 
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
@@ -195,8 +196,8 @@ public final class MemoryRegistry implements NodeRegistry {
     }
 
     @Override
-    public void setRefused(boolean refused) {
-        session.refused = refused;
+    public void setStatus(JoinStatus status) {
+ session.refused = status == JoinStatus.REFUSED;
     }
 
     private void connect() throws IOException {

@@ -7,6 +7,7 @@ final class MachineContext {
     final NodePorts ports;
     final NodeEffects effects;
     final StepQueue steps = new StepQueue();
+    final JoinMachine join;
 
     /** The time of the current input, in milliseconds of a clock that never goes back. */
     long now;
@@ -15,5 +16,6 @@ final class MachineContext {
         this.settings = settings;
         this.ports = ports;
         this.effects = effects;
+        this.join = new JoinMachine(effects::onJoinStatus);
     }
 }

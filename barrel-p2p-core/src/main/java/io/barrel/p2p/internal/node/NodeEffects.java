@@ -25,6 +25,9 @@ public interface NodeEffects extends RelayEffects {
 
     StorageEffects storage();
 
+    /** The status has changed. A node begins with {@link JoinStatus#SEARCHING}. */
+    void onJoinStatus(JoinStatus status);
+
     /** Publishes an event. The state it describes has changed already. */
     void publish(NodeEvent event);
 

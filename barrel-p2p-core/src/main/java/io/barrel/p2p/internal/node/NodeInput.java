@@ -101,8 +101,27 @@ public sealed interface NodeInput extends ProtocolInput {
     /** The entries on disk were lost: every state must write its entries again. */
     record RewriteAll() implements NodeInput {}
 
-    /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
-    record ContactsTried(ContactSearchResult result) implements NodeInput {}
+    /**
+     * All contacts were tried; see {@link SyncInput.ContactsTried}.
+     *
+     * @param refusals how many of them have refused this node, or were refused by it
+     */
+    record ContactsTried(ContactSearchResult result, int refusals) implements NodeInput {}
+
+    /**
+     * What the registry of the node and its failed handshakes show about nodes that are no members.
+     *
+     * @param exists whether the node has a registry
+     * @param excluded whether the registry is that of a cluster with another cookie
+     * @param unverified whether a member would admit this node, if both could use their database
+     * @param expectsRenewals whether expired rows may be those of running nodes
+     */
+    record RegistryRead(boolean exists, boolean excluded, boolean unverified, boolean expectsRenewals)
+            implements NodeInput {
+
+        /** Those of a node without a registry. */
+        public static final RegistryRead NOTHING = new RegistryRead(false, false, false, false);
+    }
 
     /** An input for one durable state. */
     record OfSync(String stateName, SyncInput input) implements NodeInput {}

@@ -271,7 +271,9 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.RewriteAll) {
             states.enqueue(new ReplicaInput.RewriteAll(), context.now);
         } else if (input instanceof NodeInput.ContactsTried tried) {
-            states.onContactsTried(tried, context.now);
+            states.onContactsTried(tried, roster().view().count(MemberStatus.ALIVE));
+        } else if (input instanceof NodeInput.RegistryRead facts) {
+            context.join.onRegistryRead(facts, context.now);
         } else if (input instanceof NodeInput.OfSync syncInput) {
             states.enqueue(syncInput.stateName(), syncInput.input(), context.now);
         } else if (input instanceof NodeInput.HandOver begin) {
@@ -310,6 +312,7 @@ public final class NodeMachine {
             exchange.onTimer(relayTimer);
         } else if (timer instanceof NodeTimer.Heartbeat) {
             scheduleHeartbeat();
+            states.reviewJoin();
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(context.now);
         } else if (timer instanceof NodeTimer.Leave) {

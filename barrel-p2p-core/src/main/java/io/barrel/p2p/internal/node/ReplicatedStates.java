@@ -135,6 +135,7 @@ final class ReplicatedStates {
                     claim.arrivalTimeout().toMillis(),
                     hasNeighbours,
                     hasPeers,
+                    () -> context.join.status().isBlocked(),
                     node -> roster.view()
                             .member(node)
                             .filter(member -> member.status() == MemberStatus.ALIVE)
@@ -186,10 +187,17 @@ final class ReplicatedStates {
     }
 
     /** Notifies the states that wait for other nodes at the start. */
-    void onContactsTried(NodeInput.ContactsTried tried, long now) {
-        SyncInput input = new SyncInput.ContactsTried(tried.result());
-        sync(input, now);
-        enqueue(ClaimReplica.NAME, input, now);
+    void onContactsTried(NodeInput.ContactsTried tried, int members) {
+        SyncInput input = new SyncInput.ContactsTried(
+                context.join.onContactsTried(tried, hasNeighbours.getAsBoolean(), members, context.now));
+        sync(input, context.now);
+        enqueue(ClaimReplica.NAME, input, context.now);
+    }
+
+    /** Tells the {@link JoinMachine} how far the synchronization is. */
+    void reviewJoin() {
+        boolean copying = durable.stream().anyMatch(state -> state.sync().expectedEntries() > 0);
+        context.join.onProgress(!isStarting(), copying, context.now);
     }
 
     /** Tracks who may miss removals, and whose clock counts. The member is null if the roster has dropped it. */
@@ -394,6 +402,7 @@ final class ReplicatedStates {
         } else if (output instanceof SyncOutput.SaveReplaced replaced) {
             context.effects.storage().saveReplaced(name, replaced.value());
         } else if (output instanceof SyncOutput.Report report) {
+            reviewJoin();
             context.effects.storage().onSyncNotice(name, report.notice());
         } else if (output instanceof SyncOutput.DialUnknownSeeds) {
             context.effects.dialUnknownSeeds();

@@ -20,6 +20,7 @@ import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.io.link.LinkPath;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.messaging.Message;
@@ -151,6 +152,10 @@ public final class MockNode {
 
     private void stub() {
         given(node.problems()).willReturn(problems);
+        given(node.joinStatus())
+                .willAnswer(call -> attempts.refused() > 0 && departedPeers == 0 && state != NodeState.ISOLATED
+                        ? JoinStatus.REFUSED
+                        : JoinStatus.UNOPPOSED);
         // Without a reporter, listeners log each broadcast that they skip.
         given(node.failures()).willReturn(null);
         given(node.membership()).willReturn(membership);

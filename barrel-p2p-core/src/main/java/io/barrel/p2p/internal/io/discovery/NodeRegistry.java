@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.io.discovery;
 
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -101,6 +102,6 @@ public interface NodeRegistry extends DiscoveryBackend {
     /** Shows these findings to the operator, in place of the former ones. */
     void report(List<Finding> findings);
 
-    /** It is known whether the cluster refuses this node, or that has changed. */
-    void setRefused(boolean refused);
+    /** The status has changed, which those must follow that write to the same database. */
+    void setStatus(JoinStatus status);
 }

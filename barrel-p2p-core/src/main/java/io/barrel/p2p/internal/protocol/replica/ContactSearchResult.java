@@ -9,13 +9,6 @@ public enum ContactSearchResult {
     ALONE,
     /** There is no contact, according to authoritative sources. This node may be the contact of its former peers. */
     NO_CONTACT,
-    /** The contacts do not respond, or their sources cannot rule out that there is one. */
-    UNANSWERED,
-    /** A contact has refused this node or was refused by it, so another node runs. */
-    REFUSED,
-    /**
-     * This node has neighbours, but at least as many contacts have refused it as it knows live members, itself
-     * included. The cluster is probably on their side.
-     */
-    OUTNUMBERED
+    /** The contacts do not respond or refuse this node, or their sources cannot rule out that there is one. */
+    UNANSWERED
 }

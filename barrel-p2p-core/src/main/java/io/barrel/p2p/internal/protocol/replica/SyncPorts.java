@@ -17,6 +17,7 @@ import java.util.function.Predicate;
  * @param arrivalTimeoutMillis how long a node that gets no response waits before it relies on its own copy
  * @param hasNeighbours whether the overlay has an active peer, even one that does not know this replica
  * @param hasPeers whether the roster shows another member as alive or suspected
+ * @param isBlocked whether the cluster keeps this starting node out, so that silence proves nothing
  * @param isAlive whether the roster shows a member as alive
  * @param absent the members that may have missed removals
  * @param reconcileMillis how often the cluster is reconciled with the {@link SharedStore}; 0 if the node has none
@@ -30,6 +31,7 @@ public record SyncPorts(
         long arrivalTimeoutMillis,
         BooleanSupplier hasNeighbours,
         BooleanSupplier hasPeers,
+        BooleanSupplier isBlocked,
         Predicate<NodeId> isAlive,
         AbsentMembers absent,
         long reconcileMillis,

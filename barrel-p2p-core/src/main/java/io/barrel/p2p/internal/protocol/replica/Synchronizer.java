@@ -45,27 +45,6 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
      */
     private static final long INITIAL_TIMEOUT_MILLIS = 1_000;
 
-    /** What has come of trying the contacts. While they refuse this node, no timeout applies. */
-    private enum Search {
-        PENDING,
-        TRIED,
-        REFUSED,
-        /** Refused although it has neighbours, and to be tried again. */
-        OUTNUMBERED;
-
-        boolean isOver() {
-            return this == TRIED || this == REFUSED;
-        }
-
-        boolean isRefused() {
-            return this == REFUSED || this == OUTNUMBERED;
-        }
-
-        Search withoutRefusal() {
-            return isOver() ? TRIED : PENDING;
-        }
-    }
-
     private final DurableEntryTable table;
     private final ReplicaHistory history;
     private final LineageTracker lineages;
@@ -82,7 +61,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private final @Nullable Reconciler reconciler;
 
     private CopyStatus state = CopyStatus.COPYING;
-    private Search search = Search.PENDING;
+
+    /** Whether all contacts were tried since the first neighbour came. */
+    private boolean searched;
 
     /** Whether the node has left the overlay, and has had no new neighbour since. */
     private boolean left;
@@ -198,7 +179,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         boolean first = neighbours.isEmpty();
         neighbours.add(peer);
         left = false;
-        search = first ? Search.PENDING : search.withoutRefusal();
+        searched &= !first;
         neighbourAt = now;
         dialSeedsAt = now;
         if (first) {
@@ -240,17 +221,17 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     private void onContactsTried(ContactSearchResult result) {
-        if (result == ContactSearchResult.OUTNUMBERED && state.isFilling() && !left) {
-            search = Search.OUTNUMBERED;
-            return;
-        }
-        contactsTriedAt = search.isOver() ? contactsTriedAt : now;
-        boolean waitsAlone = state.isFilling() && !left && !hasNeighbours();
-        search = waitsAlone && result == ContactSearchResult.REFUSED ? Search.REFUSED : Search.TRIED;
-        if (waitsAlone && (result == ContactSearchResult.ALONE || result == ContactSearchResult.NO_CONTACT)) {
+        contactsTriedAt = searched ? contactsTriedAt : now;
+        searched = !isBlocked();
+        if (searched && state.isFilling() && !left && !hasNeighbours() && result != ContactSearchResult.UNANSWERED) {
             history.withdrawProposal();
             becomeSynchronized();
         }
+    }
+
+    /** While this holds, no timeout applies, and the contacts are tried again. */
+    private boolean isBlocked() {
+        return ports.isBlocked().getAsBoolean();
     }
 
     private boolean hasNeighbours() {
@@ -275,15 +256,16 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (isSynchronized() || isFull() || left || (state == CopyStatus.LOADING && !lineages.isStale())) {
             return;
         }
-        if (search.isRefused()) {
+        if (isBlocked()) {
             progressAt = now;
+            searched = false;
         }
         if (state.isComplete()
                 && neighbours.isEmpty()
                 && !state.isAfterPause()
                 && !ports.hasPeers().getAsBoolean()) {
             becomeSynchronized();
-        } else if (!search.isRefused()
+        } else if (!isBlocked()
                 && !neighbours.isAnySynchronized()
                 && !lineages.isStale()
                 && now - progressAt >= ports.arrivalTimeoutMillis()) {
@@ -297,7 +279,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 responseTimeout *= 2;
             }
             neighbours.names().forEach(neighbour -> antiEntropy.startOrEnqueue(neighbour, now));
-            if (!state.isComplete() && !search.isOver() && areNeighboursExhausted() && now >= dialSeedsAt) {
+            boolean needsSearch = isBlocked() ? hasNeighbours() : areNeighboursExhausted();
+            if (!state.isComplete() && !searched && needsSearch && now >= dialSeedsAt) {
                 dialSeedsAt = now + CONTACT_RETRY_MILLIS;
                 effects.emit(new SyncOutput.DialUnknownSeeds());
             }
@@ -357,7 +340,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     private void markSynchronized() {
         transition(Event.CAUGHT_UP);
-        search = search.withoutRefusal();
+
         offered = 0;
         history.startLineage(random);
     }
@@ -366,8 +349,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void afterInput() {
         checkOverflow();
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
-        boolean searched = state.isFilling() && search.isOver() && neighbours.areSyncedSince(contactsTriedAt);
-        if ((state == CopyStatus.STALLED || (searched && history.isStarted())) && !left && areNeighboursExhausted()) {
+        boolean settled = state.isFilling() && searched && !isBlocked() && neighbours.areSyncedSince(contactsTriedAt);
+        if ((state == CopyStatus.STALLED || (settled && history.isStarted())) && !left && areNeighboursExhausted()) {
             onNeighboursExhausted();
         } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
             // They have just started, and copy from this node.

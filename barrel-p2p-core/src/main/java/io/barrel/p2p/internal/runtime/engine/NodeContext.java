@@ -20,16 +20,21 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.io.storage.EntryStore;
+import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
+import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import io.barrel.p2p.internal.runtime.storage.StartupCheck;
+import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.transport.DatagramRelay;
@@ -48,6 +53,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +155,25 @@ public final class NodeContext {
                 .ifPresentOrElse(
                         database -> new StartupCheck(database, store, data.path(), random, this::sleep).run(),
                         () -> StartupCheck.skip(data.path()));
+    }
+
+    /** The database if the node has one, and otherwise its disk. */
+    Durability durability(StoreWriter disk, LongSupplier wallMillis, Consumer<NodeInput> machine) {
+        long maxSkew = config.replica().maxClockSkew().toMillis();
+        return shared.options(SharedStoreConfig.class)
+                .<Durability>map(database -> new SharedStoreDriver(
+                        database,
+                        problems,
+                        data.path(),
+                        disk,
+                        threads.sharedStore,
+                        loop,
+                        requests,
+                        () -> new SharedStore.SkewLimit(wallMillis.getAsLong(), maxSkew),
+                        runtime.random(),
+                        machine,
+                        shared.memory.changes().max()))
+                .orElse(disk::stored);
     }
 
     private void sleep(Duration duration) {

@@ -18,6 +18,7 @@ import io.barrel.p2p.internal.io.link.LinkTable;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportListener;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeEffects;
 import io.barrel.p2p.internal.node.NodeFrames;
 import io.barrel.p2p.internal.node.NodeInput;
@@ -57,7 +58,7 @@ import io.barrel.p2p.internal.runtime.link.WatchedLinks;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.NodeTimers;
-import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
+import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Roster;
@@ -92,7 +93,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final NodeMachine machine;
     private final JoinCoordinator contacts;
     private final @Nullable RegistryMonitor registry;
-    private final RefusalGate gate;
+    private final Durability durability;
     private final PendingLeaves pendingLeaves;
     private final NodeTimers timers;
     private final DialProber probes;
@@ -113,6 +114,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final RevocationEnforcer revocationGuard;
     private final CommandQueue commands;
     private final CapacityMonitor capacity;
+    private volatile JoinStatus joinStatus = JoinStatus.SEARCHING;
     private long lastHandled;
     private long incarnation;
 
@@ -123,7 +125,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
      */
     NodeDriver(
             NodeContext context,
-            @Nullable SharedStoreDriver sharedStore,
+            Durability durability,
             SyncDriver sync,
             RevocationManager revoking,
             LocalIncarnation localIncarnation,
@@ -184,9 +186,10 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                         loop,
                         threads.announcement,
                         roster(),
-                        contact -> contacts.probe(contact, responded -> {})))
+                        contact -> contacts.probe(contact, responded -> {}),
+                        this::feed))
                 .orElse(null);
-        this.gate = new RefusalGate(sharedStore, registry, loop);
+        this.durability = durability;
         this.timers = new NodeTimers(loop, this::onTimer);
         this.probes = new DialProber(
                 links,
@@ -553,12 +556,12 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     @Override
     public void joinThroughUnknownSeed() {
-        contacts.seekUnknownContact(false);
+        contacts.seekUnknownContact();
     }
 
     @Override
     public void dialUnknownSeeds() {
-        contacts.seekUnknownContact(true);
+        contacts.seekUnknownContact();
     }
 
     @Override
@@ -619,7 +622,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.incarnation = incarnation;
         localIncarnation.onClockCorrected(incarnation, aheadMillis);
         clockSet.run();
-        sync.onClockCorrected();
+        // Rows of the database may be from the future.
+        durability.reconcile();
         renewal.begin();
     }
 
@@ -649,19 +653,26 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         context.shared.statistics.count(dropped);
     }
 
-    /** The synchronization of a durable state may have changed. */
-    void onSyncChanged() {
-        contacts.onSyncChanged();
-        if (sync.isSynchronized()) {
-            gate.onSynchronized();
+    /** Any thread. */
+    JoinStatus joinStatus() {
+        return joinStatus;
+    }
+
+    @Override
+    public void onJoinStatus(JoinStatus status) {
+        joinStatus = status;
+        contacts.onJoinStatus(status);
+        durability.onJoinStatus(status);
+        if (registry != null) {
+            registry.onJoinStatus(status);
         }
     }
 
-    private void onContactsExhausted(boolean none, boolean refused, boolean outnumbered) {
-        ContactSearchResult refusal = outnumbered ? ContactSearchResult.OUTNUMBERED : ContactSearchResult.REFUSED;
-        ContactSearchResult result = refused ? refusal : resultWithoutResponse(none);
-        feed(new NodeInput.ContactsTried(
-                gate.onContactsTried(result, machine.membership().activeCount() > 0)));
+    private void onContactsExhausted(boolean none, int refusals) {
+        if (registry != null) {
+            registry.review();
+        }
+        feed(new NodeInput.ContactsTried(resultWithoutResponse(none), refusals));
     }
 
     /** What follows if no contact has answered; {@code none} if there was none to try. */

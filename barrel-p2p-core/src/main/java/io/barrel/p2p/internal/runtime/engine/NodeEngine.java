@@ -19,12 +19,11 @@ import io.barrel.p2p.internal.client.stream.StreamPort;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
-import io.barrel.p2p.internal.protocol.replica.SharedStore;
-import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.runtime.access.AdmissionController;
@@ -39,7 +38,7 @@ import io.barrel.p2p.internal.runtime.link.LinkPathQuery;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
 import io.barrel.p2p.internal.runtime.metrics.SharedLimit;
-import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
+import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.StoreProblems;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.membership.Views;
@@ -95,7 +94,7 @@ public final class NodeEngine
     private final LinkPathQuery paths;
     private final LinkMigrations migrations;
     private final StoreWriter store;
-    private final Optional<SharedStoreDriver> sharedStore;
+    private final Durability durability;
     private final SyncDriver sync;
 
     /** Wires the components of a node, without starting it. */
@@ -114,29 +113,8 @@ public final class NodeEngine
                 requests,
                 this::feed,
                 context.shared.memory.changes().max());
-        this.sharedStore = context.shared
-                .options(SharedStoreConfig.class)
-                .map(config -> new SharedStoreDriver(
-                        config,
-                        context.problems,
-                        context.data.path(),
-                        store,
-                        threads.sharedStore,
-                        loop,
-                        requests,
-                        () -> new SharedStore.SkewLimit(
-                                wallMillis(),
-                                context.config.replica().maxClockSkew().toMillis()),
-                        context.runtime.random(),
-                        this::feed,
-                        context.shared.memory.changes().max()));
-        this.sync = new SyncDriver(
-                context,
-                store,
-                sharedStore.orElse(null),
-                this::feed,
-                this::onSyncChanged,
-                () -> DurableStates.of(this));
+        this.durability = context.durability(store, this::wallMillis, this::feed);
+        this.sync = new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this));
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,
@@ -148,8 +126,7 @@ public final class NodeEngine
                 this::feed,
                 context.problems);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
-        this.driver = new NodeDriver(
-                context, sharedStore.orElse(null), sync, revocationManager, incarnations, this::clockSet);
+        this.driver = new NodeDriver(context, durability, sync, revocationManager, incarnations, this::clockSet);
         this.messaging = Optional.of(driver.messages());
         this.maintenance = new NodeMaintenance(context, driver);
         this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);
@@ -221,6 +198,11 @@ public final class NodeEngine
                 driver.publisher().isCatchingUp(),
                 state.departed(),
                 context.transport.quicCodec().orElse(null));
+    }
+
+    /** Whether its cluster accepts the node. */
+    public JoinStatus joinStatus() {
+        return driver.joinStatus();
     }
 
     /** How long the node has been in its current state. */
@@ -306,25 +288,25 @@ public final class NodeEngine
 
     @Override
     public CompletableFuture<Void> awaitStored(String stateName) {
-        return sharedStore.isPresent() ? sharedStore.get().stored(stateName) : store.stored(stateName);
+        return durability.stored(stateName);
     }
 
     @Override
     public boolean mayBeSplit() {
-        return sharedStore.orElseThrow().isSplit() || roster().count(MemberStatus.ALIVE) <= 1;
+        return durability.isSplit() || roster().count(MemberStatus.ALIVE) <= 1;
     }
 
     @Override
     public CompletableFuture<Void> reconcile() {
-        SharedStoreDriver shared = sharedStore.orElseThrow();
+
         return CompletableFuture.allOf(DurableStates.of(this).completeNames().stream()
-                .map(stateName -> shared.reconciled(stateName, driver.commands()::flush))
+                .map(stateName -> durability.reconciled(stateName, driver.commands()::flush))
                 .toArray(CompletableFuture[]::new));
     }
 
     @Override
     public boolean lacksSharedStore(String stateName) {
-        return sharedStore.isPresent()
+        return durability.isShared()
                 && !state(stateName, DurableState.class).sync().hasBeenSynchronized();
     }
 
@@ -341,7 +323,7 @@ public final class NodeEngine
     @Override
     public boolean isPartitioned() {
         NodeInfo info = info();
-        return sharedStore.isEmpty()
+        return !durability.isShared()
                 && switch (info.state()) {
                     case JOINING ->
                         info.departedPeers() == 0
@@ -366,10 +348,6 @@ public final class NodeEngine
 
     private void feed(NodeInput input) {
         driver.feed(input);
-    }
-
-    private void onSyncChanged() {
-        driver.onSyncChanged();
     }
 
     @Override
@@ -533,8 +511,8 @@ public final class NodeEngine
         shutdown.step(context.requests::close);
         shutdown.step(context.completions::finish);
         shutdown.step(() -> store.close(GRACE_MILLIS));
-        shutdown.step(() -> sharedStore.ifPresentOrElse(
-                shared -> shared.close(GRACE_MILLIS), context.threads.sharedStore::shutdown));
+        shutdown.step(() -> durability.close(GRACE_MILLIS));
+        shutdown.step(context.threads.sharedStore::shutdown);
         context.threads.shutdown(shutdown, GRACE_MILLIS, context.capabilities::onGraceExpired);
         shutdown.step(() -> context.events.close(GRACE_MILLIS));
         shutdown.step(context.data::close);

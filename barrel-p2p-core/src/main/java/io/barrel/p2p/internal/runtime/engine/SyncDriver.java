@@ -19,7 +19,8 @@ import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
-import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
+import io.barrel.p2p.internal.runtime.storage.Durability;
+import io.barrel.p2p.internal.runtime.storage.Durability.Drain;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -48,16 +48,13 @@ final class SyncDriver implements StorageEffects {
     /** How long the hand-over to a peer may go on once the shared store has everything. */
     private static final long HAND_OVER_BESIDE_STORE_MILLIS = 3_000;
 
-    /** How long a stop waits for a shared store that fails or is silent. A short restart fits into it. */
-    private static final long STORE_PATIENCE_MILLIS = 6_000;
-
     private final NodeId self;
     private final Loop loop;
     private final LoopCallQueue requests;
     private final StoreWriter store;
-    private final @Nullable SharedStoreDriver sharedStore;
+    private final Durability durability;
     private final Consumer<NodeInput> machine;
-    private final Runnable onSyncChanged;
+
     private final Supplier<DurableStates> durableStates;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
@@ -69,23 +66,20 @@ final class SyncDriver implements StorageEffects {
     private @Nullable HandOverResult handedOver;
 
     private boolean handOverLimited;
-    private boolean storeOverdue;
-    private boolean storeSilent;
 
     SyncDriver(
             NodeContext context,
             StoreWriter store,
-            @Nullable SharedStoreDriver sharedStore,
+            Durability durability,
             Consumer<NodeInput> machine,
-            Runnable onSyncChanged,
             Supplier<DurableStates> durableStates) {
         this.self = context.self().node();
         this.loop = context.loop;
         this.requests = context.requests;
         this.store = store;
-        this.sharedStore = sharedStore;
+        this.durability = durability;
         this.machine = machine;
-        this.onSyncChanged = onSyncChanged;
+
         this.durableStates = durableStates;
         this.log = new SyncLog(self, loop, context.problems, durableStates);
     }
@@ -97,7 +91,7 @@ final class SyncDriver implements StorageEffects {
                 : submit(limit, request -> await(request, timeoutMillis));
     }
 
-    boolean isSynchronized() {
+    private boolean isSynchronized() {
         return durableStates.get().phase() == SyncView.Phase.SYNCHRONIZED;
     }
 
@@ -126,10 +120,7 @@ final class SyncDriver implements StorageEffects {
         CompletableFuture<Void> ended = submit(stops, request -> {
             handOver = request;
             before.run();
-            if (sharedStore != null) {
-                sharedStore.drain(durableStates.get().completeNames(), this::endHandOver);
-                watch(sharedStore);
-            }
+            durability.drain(durableStates.get().completeNames(), this::endHandOver);
             machine.accept(new NodeInput.HandOver(timeout.toMillis()));
         });
         try {
@@ -138,25 +129,12 @@ final class SyncDriver implements StorageEffects {
             Thread.currentThread().interrupt();
             log.onHandOverAbandoned(e);
         } catch (ExecutionException | TimeoutException e) {
-            if (sharedStore != null && sharedStore.backlog().rows() > 0) {
-                log.onChangesNotStored(sharedStore.backlog());
+            if (durability.backlog() > 0) {
+                log.onChangesNotStored(durability.backlog());
             } else {
                 log.onHandOverAbandoned(e);
             }
         }
-    }
-
-    /** A store that makes progress has the whole time of the hand-over. */
-    private void watch(SharedStoreDriver shared) {
-        long responses = shared.responses();
-        loop.schedule(
-                () -> {
-                    storeOverdue = true;
-                    storeSilent = shared.responses() == responses;
-                    endHandOver();
-                    watch(shared);
-                },
-                STORE_PATIENCE_MILLIS);
     }
 
     private <T> CompletableFuture<T> submit(InFlightLimit limit, Consumer<LoopCall<T>> begin) {
@@ -172,23 +150,18 @@ final class SyncDriver implements StorageEffects {
     @Override
     public void persist(EntryChange change) {
         store.enqueue(change);
-        if (sharedStore != null && change.entry() != null && !change.key().isEmpty() && !change.deferrable()) {
-            sharedStore.onChange();
+        if (change.entry() != null && !change.key().isEmpty() && !change.deferrable()) {
+            durability.onChange();
         }
     }
 
     @Override
     public void onHandedOver(HandOverResult result) {
-        onSyncChanged.run();
-        endHandOverToPeer(result);
-    }
 
-    private void endHandOverToPeer(HandOverResult result) {
         handedOver = handedOver == null ? result : handedOver;
         endHandOver();
     }
 
-    /** A shared store that fails is only waited for if this node has changes that neither it nor a peer has. */
     private void endHandOver() {
         LoopCall<Void> call = handOver;
         HandOverResult result = handedOver;
@@ -199,17 +172,16 @@ final class SyncDriver implements StorageEffects {
             limitHandOver();
             return;
         }
-        boolean taken = result.recipient() != null;
-        if (sharedStore == null || sharedStore.isRefused()) {
-            log.onHandedOver(result);
-        } else if (sharedStore.isDrained()) {
-            log.onStoredInDatabase(result, !durableStates.get().completeNames().isEmpty());
-        } else if ((sharedStore.isFailing() || storeSilent) && (taken || !sharedStore.hasUnwrittenChanges())) {
-            log.onDatabaseUnavailable(result);
-        } else if (sharedStore.isFailing() && storeOverdue) {
-            log.onChangesNotStored(sharedStore.backlog());
-        } else {
-            return;
+        switch (durability.drained(result.recipient() != null)) {
+            case NOT_NEEDED -> log.onHandedOver(result);
+            case STORED ->
+                log.onStoredInDatabase(
+                        result, !durableStates.get().completeNames().isEmpty());
+            case UNAVAILABLE -> log.onDatabaseUnavailable(result);
+            case NOT_STORED -> log.onChangesNotStored(durability.backlog());
+            case PENDING -> {
+                return;
+            }
         }
         call.complete(null);
         handOver = null;
@@ -217,40 +189,30 @@ final class SyncDriver implements StorageEffects {
 
     private void limitHandOver() {
         if (!handOverLimited
-                && sharedStore != null
-                && sharedStore.isDrained()
+                && durability.drained(false) == Drain.STORED
                 && durableStates.get().completeNames().equals(DurableStates.NAMES)) {
             handOverLimited = true;
             loop.schedule(
-                    () -> endHandOverToPeer(new HandOverResult(Outcome.TIMED_OUT, null, Map.of())),
+                    () -> onHandedOver(new HandOverResult(Outcome.TIMED_OUT, null, Map.of())),
                     HAND_OVER_BESIDE_STORE_MILLIS);
         }
     }
 
     /** A member that is suspected or dead may have left rows in the shared store that nobody knows of. */
     void onEvent(NodeEvent event, Roster roster) {
-        boolean lost = event instanceof MemberSuspected || (event instanceof MemberDown down && !down.left());
-        if (sharedStore != null && lost) {
-            sharedStore.onMemberLost(roster.count(MemberStatus.ALIVE));
+        if (event instanceof MemberSuspected || (event instanceof MemberDown down && !down.left())) {
+            durability.onMemberLost(roster.count(MemberStatus.ALIVE));
         }
     }
 
     @Override
     public void readDatabaseClock() {
-        Objects.requireNonNull(sharedStore).readClock();
-    }
-
-    /** The clock was ahead, so rows of the shared store may be from the future. */
-    void onClockCorrected() {
-        if (sharedStore != null) {
-            sharedStore.reconcile();
-        }
+        durability.readClock();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result is fed back to the replicated state
     @Override
     public void awaitDisk(String stateName, SyncOutput.AwaitDisk request) {
-        onSyncChanged.run();
         store.stored(stateName).whenComplete((done, failure) -> {
             NodeInput response = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
             requests.post(() -> machine.accept(response));
@@ -259,27 +221,24 @@ final class SyncDriver implements StorageEffects {
 
     @Override
     public void applyToSharedStore(String stateName, SharedStoreOutput output) {
-        Objects.requireNonNull(sharedStore).apply(stateName, output);
+        durability.apply(stateName, output);
     }
 
     @Override
     public void setAside(String stateName, List<ReplicaEntry> entries) {
-        onSyncChanged.run();
         store.setAside(stateName, entries);
     }
 
     @Override
     public void saveReplaced(String stateName, ReplicaEntry value) {
-        onSyncChanged.run();
         store.saveReplaced(stateName, value);
     }
 
     @Override
     public void onSyncNotice(String stateName, SyncNotice notice) {
-        onSyncChanged.run();
         // At the start, the shared store makes up for silent peers.
         boolean loads =
-                sharedStore != null && !durableStates.get().completeNames().contains(stateName);
+                durability.isShared() && !durableStates.get().completeNames().contains(stateName);
         if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
             log.report(stateName, notice);
         }

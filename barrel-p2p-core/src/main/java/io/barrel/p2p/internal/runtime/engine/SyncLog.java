@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.HandOverResult;
-import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
@@ -177,13 +176,13 @@ final class SyncLog {
     }
 
     /** The time to stop is over, and the shared store lacks changes. Any thread. */
-    void onChangesNotStored(SharedStoreView.Backlog backlog) {
+    void onChangesNotStored(int changes) {
         log.atWarn()
                 .addKeyValue("node", self)
                 .log(
                         "Stopping although the database lacks {} changes of this node. Unless another node has them, they"
                                 + " are only in its data directory: keep that, and start a node with it",
-                        backlog.rows());
+                        changes);
     }
 
     /** Warns that the wait for the hand-over timed out, failed or was interrupted. Any thread. */

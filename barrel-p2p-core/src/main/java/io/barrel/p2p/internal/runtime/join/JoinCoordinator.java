@@ -5,13 +5,13 @@ import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Member;
-import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -51,8 +51,10 @@ public final class JoinCoordinator {
     private ContactAttempts current = new ContactAttempts();
 
     private volatile ContactResults attempts = ContactResults.NONE;
-    /** The results of the search that keeps a node with neighbours from its first synchronization. */
-    private volatile ContactResults outnumbering = ContactResults.NONE;
+    /** The results of the last search of a node with neighbours. */
+    private volatile ContactResults beyondNeighbours = ContactResults.NONE;
+
+    private volatile boolean blocked;
 
     /** Since when each search has found only this node; {@link Long#MAX_VALUE} if the last one has not. */
     private long onlySelfSince = Long.MAX_VALUE;
@@ -67,10 +69,9 @@ public final class JoinCoordinator {
          * All contacts were tried.
          *
          * @param none whether there was none at all
-         * @param refused whether one has refused this node, or was refused by it
-         * @param outnumbered whether this node has neighbours, and at least as many did so as it knows live members
+         * @param refusals how many have refused this node, or were refused by it
          */
-        void onExhausted(boolean none, boolean refused, boolean outnumbered);
+        void onExhausted(boolean none, int refusals);
     }
 
     /**
@@ -131,12 +132,12 @@ public final class JoinCoordinator {
     /** The results of the contacts tried last. Any thread. */
     public ContactResults attempts() {
         ContactResults tried = attempts;
-        return tried.equals(ContactResults.NONE) ? outnumbering : tried;
+        return blocked && tried.equals(ContactResults.NONE) ? beyondNeighbours : tried;
     }
 
-    /** The synchronization of the node has changed, so the refusals that were in its way are out of date. */
-    public void onSyncChanged() {
-        outnumbering = ContactResults.NONE;
+    /** Refusals are out of date once they do not block the node. */
+    public void onJoinStatus(JoinStatus status) {
+        blocked = status.isBlocked();
     }
 
     /** How many contacts there were to try when last asked; negative before that. Any thread. */
@@ -185,7 +186,7 @@ public final class JoinCoordinator {
             recordAttempts(tried);
             adviseOnce(tried);
             feed.accept(new MembershipInput.NoContact());
-            exhausted.onExhausted(tried.isEmpty(), tried.refused() > 0, isOutnumbered(tried));
+            exhausted.onExhausted(tried.isEmpty(), tried.refused());
         });
     }
 
@@ -206,16 +207,8 @@ public final class JoinCoordinator {
         }
     }
 
-    private boolean isOutnumbered(ContactAttempts tried) {
-        return membership.activeCount() > 0 && tried.refused() >= Math.max(2, roster.count(MemberStatus.ALIVE));
-    }
-
-    /**
-     * Tries a contact that was never reached and is not a member, because it may be in another network partition.
-     *
-     * @param beforeSync whether the first synchronization waits for the result
-     */
-    public void seekUnknownContact(boolean beforeSync) {
+    /** Tries a contact that was never reached and is not a member, because it may be in another network partition. */
+    public void seekUnknownContact() {
         Set<NodeId> names = new HashSet<>();
         Set<PeerAddress> addresses = new HashSet<>();
         for (Member member : roster.alive()) {
@@ -228,11 +221,8 @@ public final class JoinCoordinator {
         Consumer<Peer> onReached = contact -> feed.accept(new MembershipInput.ContactReached(contact));
         finder.find(source, alreadyReached, onReached, tried -> {
             log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
-            boolean outnumbered = isOutnumbered(tried);
-            if (beforeSync) {
-                outnumbering = outnumbered ? tried.snapshot() : ContactResults.NONE;
-            }
-            exhausted.onExhausted(false, tried.refused() > 0, outnumbered);
+            beyondNeighbours = tried.snapshot();
+            exhausted.onExhausted(false, tried.refused());
         });
     }
 

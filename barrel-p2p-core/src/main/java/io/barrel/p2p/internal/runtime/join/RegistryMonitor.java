@@ -10,6 +10,8 @@ import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
@@ -53,6 +55,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private final Executor worker;
     private final Roster roster;
     private final Consumer<Contact> dial;
+    private final Consumer<NodeInput.RegistryRead> machine;
     private final Map<NodeId, RegistryEvidence> outsiders = new LinkedHashMap<>();
 
     /** Who waits for a read that has not begun; each is told whether it succeeded. */
@@ -61,8 +64,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private final long startedAt;
     private boolean reading;
     private boolean renewalDue;
-    private boolean suspended;
-    private boolean accepted;
+    private JoinStatus status = JoinStatus.SEARCHING;
     private boolean claimed;
     private long readAt;
     private long prunedAt;
@@ -74,13 +76,21 @@ public final class RegistryMonitor implements RegistryCheck {
      *
      * @param worker the thread that announces and withdraws this node
      * @param dial tries to join through a contact
+     * @param machine takes what the registry shows, after each review
      */
-    public RegistryMonitor(NodeRegistry registry, Loop loop, Executor worker, Roster roster, Consumer<Contact> dial) {
+    public RegistryMonitor(
+            NodeRegistry registry,
+            Loop loop,
+            Executor worker,
+            Roster roster,
+            Consumer<Contact> dial,
+            Consumer<NodeInput.RegistryRead> machine) {
         this.registry = registry;
         this.loop = loop;
         this.worker = worker;
         this.roster = roster;
         this.dial = dial;
+        this.machine = machine;
         this.startedAt = loop.now();
         this.prunedAt = startedAt;
         this.undisputedSince = prunedAt;
@@ -109,23 +119,25 @@ public final class RegistryMonitor implements RegistryCheck {
         return renewalDue || outsiders.values().stream().anyMatch(RegistryEvidence::isInDoubt);
     }
 
-    private void review() {
+    /** Reports what the rows and the handshakes show now. */
+    public void review() {
         registry.rows().values().stream()
                 .filter(row -> !isMember(row.node()))
                 .forEach(row -> evidence(row.node(), row.address()));
         outsiders
                 .values()
                 .removeIf(evidence -> isMember(evidence.peer().node())
-                        || (evidence.isEmpty() && (accepted || !evidence.excludes(isForeign()))));
+                        || (evidence.isEmpty() && (isAccepted() || !evidence.excludes(isForeign()))));
         List<Finding> findings = outsiders.values().stream()
                 .flatMap(evidence -> evidence.finding(isForeign()).stream())
-                .filter(finding -> !accepted || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
-                .filter(finding -> !suspended || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
+                .filter(finding -> !isAccepted() || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
+                .filter(finding -> status != JoinStatus.REFUSED || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
                 .toList();
         if (findings.stream().anyMatch(finding -> finding.cause() != NodeRegistry.Cause.COPIED_DATABASE)) {
             undisputedSince = loop.now();
         }
         registry.report(findings);
+        machine.accept(new NodeInput.RegistryRead(true, isExcluded(), isUnverified(), expectsRenewals()));
     }
 
     private RegistryEvidence evidence(NodeId node, PeerAddress address) {
@@ -152,8 +164,9 @@ public final class RegistryMonitor implements RegistryCheck {
         readAt = loop.now();
         Update update = nextUpdate();
         // A new cookie takes over once the former one has stayed away for longer than a restart takes.
-        boolean claims =
-                accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
+        boolean claims = isAccepted()
+                && !claimed
+                && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
         List<Consumer<Boolean>> callers = List.copyOf(waiting);
         waiting.clear();
         Tasks.executeOrDrop(worker, () -> refresh(update, claims, callers));
@@ -162,7 +175,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private Update nextUpdate() {
         boolean renews = mustRenew();
         renewalDue = false;
-        if (suspended) {
+        if (status == JoinStatus.REFUSED) {
             return Update.SUSPEND;
         }
         if (readAt - prunedAt >= NodeRegistry.RENEWAL.toMillis() - READ_MILLIS) {
@@ -326,40 +339,38 @@ public final class RegistryMonitor implements RegistryCheck {
             return evidence.isCopy();
         }
         boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
-        if (!first && !accepted && outsiders.size() < MAX_OUTSIDERS) {
+        if (!first && !isAccepted() && outsiders.size() < MAX_OUTSIDERS) {
             evidence.onPrecedes();
         }
         return first;
     }
 
     /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
-    public boolean isExcluded() {
-        return !accepted && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
+    boolean isExcluded() {
+        return !isAccepted() && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
     }
 
     /** Whether a listed node would admit this one, if it could find it in its table. */
-    public boolean isUnverified() {
+    private boolean isUnverified() {
         return outsiders.values().stream().anyMatch(RegistryEvidence::isUnverified);
     }
 
     /** Whether expired rows may be those of running nodes, which renew them now that an outage has ended. */
-    public boolean expectsRenewals() {
+    private boolean expectsRenewals() {
         return loop.now() - startedAt < 2 * DOUBT_MILLIS
                 && registry.rows().values().stream().anyMatch(Row::isExpired);
     }
 
     /** The row of a refused node is withdrawn, once the cluster has had a moment to see it. */
-    public void setRefused(boolean refused) {
-        registry.setRefused(refused);
-        if (suspended != refused) {
-            suspended = refused;
-            loop.schedule(this::read, refused ? TICK_MILLIS : 0);
+    public void onJoinStatus(JoinStatus next) {
+        if (status == JoinStatus.REFUSED || next == JoinStatus.REFUSED || next == JoinStatus.ACCEPTED) {
+            loop.schedule(this::read, next == JoinStatus.REFUSED ? TICK_MILLIS : 0);
         }
+        status = next;
+        registry.setStatus(next);
     }
 
-    /** The node is synchronized for the first time. */
-    public void onAccepted() {
-        accepted = true;
-        read();
+    private boolean isAccepted() {
+        return status == JoinStatus.ACCEPTED;
     }
 }

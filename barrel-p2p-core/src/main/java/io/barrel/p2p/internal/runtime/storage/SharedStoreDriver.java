@@ -2,9 +2,11 @@ package io.barrel.p2p.internal.runtime.storage;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
@@ -39,12 +41,15 @@ import org.slf4j.LoggerFactory;
  * Connects the durable states of a node to the {@link SharedStore}: applies their outputs, and tells them when to
  * reconcile. On the loop, except {@link #stored} and {@link #close}.
  */
-public final class SharedStoreDriver {
+public final class SharedStoreDriver implements Durability {
 
     /** The nodes of a cluster check the store within this time for each member, so that one does it for all. */
     private static final long CHECK_MILLIS_PER_MEMBER = 200;
 
     private static final long RECONCILE_TIMEOUT_MILLIS = 30_000;
+
+    /** How long a stop waits for a store that fails or is silent. A short restart fits into it. */
+    private static final long STOP_PATIENCE_MILLIS = 6_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
@@ -64,6 +69,8 @@ public final class SharedStoreDriver {
 
     private long lastRequestId;
     private boolean readingClock;
+    private boolean overdue;
+    private boolean silent;
 
     /** The states that have changes which only a reconciliation can write, each with the id of the one that will. */
     private final Map<String, Long> overflowed = new HashMap<>();
@@ -127,9 +134,10 @@ public final class SharedStoreDriver {
         this.restores = new RestoreMonitor(detector, calls, loop, this::reconcile);
         this.endedReminders = new EndedReminders(disk, IncidentFile.in(directory), view);
         disk.commitLessOften();
+        writer.hold(true, null);
     }
 
-    /** An entry of this node's copy has changed, whichever node wrote it. */
+    @Override
     public void onChange() {
         restores.onChange();
     }
@@ -139,8 +147,8 @@ public final class SharedStoreDriver {
         endedReminders.onLoss(reconcile(ScheduleReplica.NAME));
     }
 
-    /** Applies an output of a state. */
     @SuppressWarnings("FutureReturnValueIgnored") // the writer reports its failures, and the state asks again
+    @Override
     public void apply(String stateName, SharedStoreOutput output) {
         if (output instanceof SharedStoreOutput.Write write) {
             if (!writer.enqueue(stateName, write.row())) {
@@ -220,7 +228,7 @@ public final class SharedStoreDriver {
         machine.accept(new NodeInput.OfSync(stateName, new SyncInput.OfSharedStore(input)));
     }
 
-    /** Reads the clock of the store, unless that is in progress. The node asks again if it gets no answer. */
+    @Override
     public void readClock() {
         if (readingClock) {
             return;
@@ -246,28 +254,21 @@ public final class SharedStoreDriver {
         });
     }
 
-    /** Keeps the rows of this node's changes in memory. Their callers wait. */
-    public void holdWrites() {
-        writer.hold(true, null);
-    }
-
-    /** Keeps them in memory too, but their callers fail with that message. */
-    public void refuseWrites(String cause) {
-        writer.hold(true, new StoreException(Reason.FAILED, cause, null));
+    @Override
+    public void onJoinStatus(JoinStatus status) {
+        boolean refused = status == JoinStatus.REFUSED;
+        writer.hold(
+                refused || status == JoinStatus.SEARCHING,
+                refused ? new StoreException(Reason.FAILED, NodeRegistry.REFUSED, null) : null);
         listener.run();
     }
 
-    /** Whether {@link #refuseWrites} is in force, or the tables are those of another cluster. */
-    public boolean isRefused() {
-        return writer.isRefused();
+    @Override
+    public boolean isShared() {
+        return true;
     }
 
-    /** Ends {@link #holdWrites} and {@link #refuseWrites}. */
-    public void releaseWrites() {
-        writer.hold(false, null);
-    }
-
-    /** Has all states reconciled now. */
+    @Override
     public void reconcile() {
         DurableStates.NAMES.forEach(this::reconcile);
     }
@@ -278,22 +279,18 @@ public final class SharedStoreDriver {
         return id;
     }
 
-    /** A member may have died after it wrote rows, and before it announced them. */
+    @Override
     public void onMemberLost(int members) {
         long delay = random.nextLong(CHECK_MILLIS_PER_MEMBER * Math.max(1, members));
         DurableStates.NAMES.forEach(stateName -> feed(stateName, new SharedStoreInput.Check(delay)));
     }
 
-    /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitStored}. Any thread. */
+    @Override
     public CompletableFuture<Void> stored(String stateName) {
         return submit(caller -> await(stateName, caller));
     }
 
-    /**
-     * As {@link #stored}, after a reconciliation that begins later than this call. Any thread.
-     *
-     * @param before run on the loop first, to apply the writes that were accepted
-     */
+    @Override
     public CompletableFuture<Void> reconciled(String stateName, Runnable before) {
         return submit(caller -> {
             before.run();
@@ -318,7 +315,7 @@ public final class SharedStoreDriver {
         });
     }
 
-    /** As {@link SharedStoreView#isSplit}. Any thread. */
+    @Override
     public boolean isSplit() {
         return view.isSplit();
     }
@@ -345,42 +342,47 @@ public final class SharedStoreDriver {
                 null);
     }
 
-    /**
-     * The node stops: reconciles states a last time, because the store may lack what other nodes wrote.
-     *
-     * @param onChange run whenever the answer of one of the three following methods may have changed
-     */
+    @Override
     public void drain(List<String> stateNames, Runnable onChange) {
         listener = onChange;
         stateNames.forEach(stateName -> draining.put(stateName, reconcile(stateName)));
+        watch();
     }
 
-    /** Whether the store has all that {@link #drain} was to write. */
-    public boolean isDrained() {
-        return draining.isEmpty() && !hasUnwrittenChanges();
+    /** A store that makes progress has the whole time of the hand-over. */
+    private void watch() {
+        long responses = calls.responses;
+        loop.schedule(
+                () -> {
+                    overdue = true;
+                    silent = calls.responses == responses;
+                    listener.run();
+                    watch();
+                },
+                STOP_PATIENCE_MILLIS);
     }
 
-    /** Whether the store lacks changes that this node made. */
-    public boolean hasUnwrittenChanges() {
-        return !writer.isIdle() || !overflowed.isEmpty();
+    /** A store that fails is only waited for if this node has changes that neither it nor a peer has. */
+    @Override
+    public Drain drained(boolean taken) {
+        boolean written = writer.isIdle() && overflowed.isEmpty();
+        boolean failing = view.problem().isPresent();
+        if (writer.isRefused()) {
+            return Drain.NOT_NEEDED;
+        } else if (written && draining.isEmpty()) {
+            return Drain.STORED;
+        } else if ((failing || silent) && (taken || written)) {
+            return Drain.UNAVAILABLE;
+        }
+        return failing && overdue ? Drain.NOT_STORED : Drain.PENDING;
     }
 
-    /** What waits to be written. Any thread. */
-    public SharedStoreView.Backlog backlog() {
-        return view.backlog();
+    @Override
+    public int backlog() {
+        return view.backlog().rows();
     }
 
-    /** How many calls of the store have ended. */
-    public long responses() {
-        return calls.responses;
-    }
-
-    /** Whether the last write or reconciliation failed. */
-    public boolean isFailing() {
-        return view.problem().isPresent();
-    }
-
-    /** Writes what waits, and closes the store and its thread. After the loop has ended. */
+    @Override
     public void close(long graceMillis) {
         writer.close(restores::close, graceMillis);
     }

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.io.discovery;
 
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ public final class FakeRegistry implements NodeRegistry {
     }
 
     @Override
-    public void setRefused(boolean refused) {
+    public void setStatus(JoinStatus status) {
         // Nothing else writes to this registry.
     }
 }

@@ -122,6 +122,7 @@ final class ReplicaNet {
                     20_000,
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty(),
+                    () -> false,
                     nodes::containsKey,
                     absent,
                     0,

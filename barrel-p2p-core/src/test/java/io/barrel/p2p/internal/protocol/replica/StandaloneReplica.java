@@ -43,6 +43,7 @@ public final class StandaloneReplica {
                 20_000,
                 () -> false,
                 () -> false,
+                () -> false,
                 node -> false,
                 new AbsentMembers(),
                 0,

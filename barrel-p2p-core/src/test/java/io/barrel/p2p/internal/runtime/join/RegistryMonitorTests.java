@@ -13,6 +13,8 @@ import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.ManualLoop;
+import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -45,7 +47,9 @@ class RegistryMonitorTests {
     private final FakeRegistry registry = new FakeRegistry(List.of());
     private final List<Contact> dialled = new ArrayList<>();
     private @Nullable MemberStatus status;
-    private final RegistryMonitor monitor = new RegistryMonitor(registry, loop, loop, new OnePeer(), dialled::add);
+    private NodeInput.RegistryRead facts = NodeInput.RegistryRead.NOTHING;
+    private final RegistryMonitor monitor =
+            new RegistryMonitor(registry, loop, loop, new OnePeer(), dialled::add, read -> facts = read);
 
     @Test
     void nodeAtRestReadsEveryTenSecondsAndRenewsWithinTwoMinutes() {
@@ -161,7 +165,7 @@ class RegistryMonitorTests {
         pass(25);
 
         assertThat(isRefusalIgnored()).isTrue();
-        assertThat(monitor.isExcluded()).isFalse();
+        assertThat(facts.excluded()).isFalse();
     }
 
     @Test
@@ -183,17 +187,17 @@ class RegistryMonitorTests {
         registry.owner = Owner.ANOTHER_CLUSTER;
         start(OLDER);
         assertThat(isRefusalIgnored()).isFalse();
-        monitor.setRefused(true);
+        monitor.onJoinStatus(JoinStatus.REFUSED);
         run(10, OLDER);
         registry.table.clear();
         pass(570);
 
-        assertThat(monitor.isExcluded()).isTrue();
+        assertThat(facts.excluded()).isTrue();
         assertThat(registry.updates).endsWith(Update.SUSPEND);
         assertThat(registry.findings).extracting(Finding::cause).containsExactly(Cause.OTHER_COOKIE);
 
         pass(60);
-        assertThat(monitor.isExcluded()).isFalse();
+        assertThat(facts.excluded()).isFalse();
         assertThat(registry.findings).isEmpty();
     }
 
@@ -209,7 +213,7 @@ class RegistryMonitorTests {
     void newCookieIsRecordedAfterTenMinutes() {
         registry.owner = Owner.ANOTHER_CLUSTER;
         monitor.start();
-        monitor.onAccepted();
+        monitor.onJoinStatus(JoinStatus.ACCEPTED);
         pass(590);
         assertThat(registry.claimed).isFalse();
         pass(20);

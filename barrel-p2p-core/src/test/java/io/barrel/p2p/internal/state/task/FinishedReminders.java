@@ -87,6 +87,7 @@ class FinishedReminders {
                     20_000,
                     () -> false,
                     () -> false,
+                    () -> false,
                     node -> false,
                     new AbsentMembers(),
                     0,

@@ -4,6 +4,7 @@ import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -264,8 +265,10 @@ public final class JdbcDiscovery implements NodeRegistry {
     }
 
     @Override
-    public void setRefused(boolean refused) {
-        database.admission().decide(refused);
+    public void setStatus(JoinStatus status) {
+        if (status != JoinStatus.SEARCHING) {
+            database.admission().decide(status == JoinStatus.REFUSED);
+        }
     }
 
     private void execute(Runnable statements) throws IOException {

@@ -111,14 +111,12 @@ public final class NodeReadiness {
 
     private void checkStart(NodeInfo info, Map<Kind, String> found) {
         NodeInfo ready = whenReady;
-        if (info.attempts().refused() > 0) {
-            if (ready != null) {
-                // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
-                return;
-            }
-            if (info.departedPeers() == 0 && info.state() != NodeState.ISOLATED) {
-                found.put(Kind.REFUSED, refusal(info));
-            }
+        if (ready != null && info.attempts().refused() > 0) {
+            // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
+            return;
+        }
+        if (node.joinStatus().isBlocked() || (info.attempts().refused() > 0 && isSearching(info))) {
+            found.put(Kind.REFUSED, refusal(info));
         }
         // A lone node has nobody to wait for.
         if (node.store().damaged().isPresent()

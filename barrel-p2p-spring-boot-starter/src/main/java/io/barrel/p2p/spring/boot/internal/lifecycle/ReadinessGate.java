@@ -7,6 +7,7 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -77,10 +78,10 @@ public final class ReadinessGate implements DisposableBean {
         synchronize(context, database == null);
     }
 
-    /** Returns when the node is synchronized and its {@link JoinOutcome} is known. A refusal holds the readiness. */
+    /** Returns when the node is synchronized and its search has ended. A refusal holds the readiness. */
     void beforeReady(ConfigurableApplicationContext context) {
         synchronize(context, false);
-        if (context.equals(ownerContext) && awaitOutcome() == JoinOutcome.REFUSED) {
+        if (context.equals(ownerContext) && awaitSearch().isBlocked()) {
             application.hold();
         }
     }
@@ -153,43 +154,34 @@ public final class ReadinessGate implements DisposableBean {
     }
 
     private Optional<String> obstacle(NodeInfo info) {
-        if (info.attempts().refused() > 0) {
+        if (node.joinStatus().isBlocked()) {
             return Optional.of(NodeReadiness.refusal(info));
         }
         return database == null ? Optional.empty() : database.view().problem();
     }
 
-    private JoinOutcome awaitOutcome() {
-        for (Duration waited = Duration.ZERO; ; waited = waited.plus(STEP)) {
-            NodeInfo info = awaitRestart().orElse(null);
-            JoinOutcome outcome = info == null ? JoinOutcome.CLEAR : outcome(info, waited);
-            if (outcome != JoinOutcome.PENDING) {
-                return outcome;
-            }
+    private JoinStatus awaitSearch() {
+        while (awaitRestart().isPresent() && node.joinStatus() == JoinStatus.SEARCHING) {
             step(ownerContext);
         }
-    }
-
-    private JoinOutcome outcome(NodeInfo info, Duration waited) {
-        return JoinOutcome.of(info, node.synchronization().status(), waited, application.isHeld());
+        return node.joinStatus();
     }
 
     private void releaseWhenAccepted() {
-        Duration sinceRefusal = Duration.ZERO;
+
         Duration sinceError = ERROR_PERIOD;
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
-            JoinOutcome outcome = info == null ? JoinOutcome.PENDING : outcome(info, sinceRefusal);
-            if (outcome == JoinOutcome.CLEAR) {
+            JoinStatus status = node.joinStatus();
+            if (status != JoinStatus.SEARCHING && !status.isBlocked()) {
                 joinLog.atInfo().log("No seed node refuses this node: the application can accept traffic");
                 application.release();
                 return;
             }
-            if (info != null && outcome == JoinOutcome.REFUSED && sinceError.compareTo(ERROR_PERIOD) >= 0) {
+            if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
                 sinceError = Duration.ZERO;
                 joinLog.atError().log("The application does not become ready: {}", NodeReadiness.refusal(info));
             }
-            sinceRefusal = outcome == JoinOutcome.REFUSED || info == null ? Duration.ZERO : sinceRefusal.plus(STEP);
             sinceError = sinceError.plus(STEP);
             LockSupport.parkNanos(STEP.toNanos());
         }
