@@ -20,6 +20,7 @@ import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
+import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
@@ -229,6 +230,16 @@ public final class BarrelP2p implements AutoCloseable {
     @InternalApi
     public JoinStatus joinStatus() {
         return lifecycle.running().map(NodeEngine::joinStatus).orElse(JoinStatus.SEARCHING);
+    }
+
+    /**
+     * The wait of a new node for its peers; empty unless it lasts only while another instance serves.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Optional<BootstrapMonitor> bootstrap() {
+        return lifecycle.running().flatMap(NodeEngine::bootstrap);
     }
 
     /**

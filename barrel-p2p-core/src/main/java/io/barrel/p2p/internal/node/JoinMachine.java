@@ -13,15 +13,26 @@ final class JoinMachine {
      * How long a search may stay without a result, and for how long after a refusal silence proves nothing: as long as
      * a look-up of contacts may take, and more than a node needs between two searches.
      */
-    static final long SEARCH_MILLIS = 10_000;
+    private static final long SEARCH_MILLIS = 10_000;
+
+    /** How long listed nodes get to answer if another cookie is on record: several searches, also on a busy machine. */
+    private static final long OWNER_MILLIS = 30_000;
+
+    /** How long members get to reach their database again: a pool reconnects within seconds after an outage. */
+    private static final long DATABASE_MILLIS = 20_000;
+
+    private static final long NEVER = Long.MAX_VALUE / 2;
 
     private final Consumer<JoinStatus> listener;
     private JoinStatus status = JoinStatus.SEARCHING;
-    private NodeInput.RegistryRead registry = NodeInput.RegistryRead.NOTHING;
+    private volatile NodeInput.RegistryRead registry = NodeInput.RegistryRead.NOTHING;
+    private NodeInput.Bootstrapping bootstrap = NodeInput.Bootstrapping.OVER;
     private boolean refused;
     private boolean wasRefused;
     private boolean isSynchronized;
-    private long searchEndsAt = Long.MAX_VALUE;
+    private long startedAt = NEVER;
+    private long searchEndsAt = NEVER;
+    private long withoutDatabaseSince = NEVER;
 
     /** The listener learns of each change of the status. */
     JoinMachine(Consumer<JoinStatus> listener) {
@@ -32,6 +43,21 @@ final class JoinMachine {
         return status;
     }
 
+    /** Whether the node must not rely on its own copy, however long its peers stay silent. */
+    boolean holdsSynchronization() {
+        return status.isBlocked() || status == JoinStatus.AWAITING_OWNER;
+    }
+
+    /** Whether only work may run that the database guards, by a lease or a record of its runs. Any thread. */
+    boolean leavesWork() {
+        return registry.leavesWork();
+    }
+
+    /** As {@link NodeInput.Bootstrapping#waiting}. */
+    boolean isBootstrapping() {
+        return bootstrap.waiting();
+    }
+
     /**
      * A search has led to no new node. A node with neighbours counts as refused only if as many contacts refuse it as it
      * knows live members, itself included: the cluster is then probably on their side.
@@ -40,7 +66,8 @@ final class JoinMachine {
      */
     ContactSearchResult onContactsTried(NodeInput.ContactsTried tried, boolean hasNeighbours, int members, long now) {
         // A search proves that there is nobody only if this node was listed meanwhile, and the others could be.
-        boolean unlisted = registry.expectsRenewals() || (status == JoinStatus.REFUSED && registry.exists());
+        boolean unlisted = registry.expectsRenewals()
+                || (status == JoinStatus.REFUSED && registry.doubt() != RegistryDoubt.NO_REGISTRY);
         refused = tried.refusals() >= (hasNeighbours ? Math.max(2, members) : 1);
         wasRefused |= refused;
         searchEndsAt = refused ? now + SEARCH_MILLIS : wasRefused ? searchEndsAt : now;
@@ -50,6 +77,13 @@ final class JoinMachine {
 
     void onRegistryRead(NodeInput.RegistryRead facts, long now) {
         registry = facts;
+        withoutDatabaseSince =
+                facts.doubt() == RegistryDoubt.MEMBER_WITHOUT_DATABASE ? Math.min(withoutDatabaseSince, now) : NEVER;
+        review(now);
+    }
+
+    void onBootstrapping(NodeInput.Bootstrapping facts, long now) {
+        bootstrap = facts;
         review(now);
     }
 
@@ -66,6 +100,7 @@ final class JoinMachine {
     }
 
     private void review(long now) {
+        startedAt = Math.min(startedAt, now);
         JoinStatus next = decide(now);
         if (next != status) {
             status = next;
@@ -74,13 +109,19 @@ final class JoinMachine {
     }
 
     private JoinStatus decide(long now) {
-        if (isSynchronized) {
+        RegistryDoubt doubt = registry.doubt();
+        if (now - withoutDatabaseSince >= DATABASE_MILLIS) {
+            return JoinStatus.UNVERIFIED;
+        } else if (isSynchronized) {
             return JoinStatus.ACCEPTED;
-        } else if (registry.unverified() && !registry.excluded()) {
+        } else if (doubt == RegistryDoubt.UNVERIFIED || doubt == RegistryDoubt.MEMBER_WITHOUT_DATABASE) {
             return JoinStatus.AWAITING_DATABASE;
-        } else if (registry.excluded() || refused) {
+        } else if (doubt == RegistryDoubt.EXCLUDED || (refused && !bootstrap.outlastsRefusals())) {
             return JoinStatus.REFUSED;
+        } else if (doubt == RegistryDoubt.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
+            return JoinStatus.AWAITING_OWNER;
         }
-        return now < searchEndsAt ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
+        boolean awaitsListedNode = doubt == RegistryDoubt.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
+        return awaitsListedNode || (now < searchEndsAt && !refused) ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
     }
 }

@@ -5,6 +5,12 @@ public enum JoinStatus {
     /** Its contacts may still refuse it. Writes to the database wait, and so does the readiness. */
     SEARCHING,
 
+    /**
+     * As {@link #SEARCHING}, and it does not read the store either: the tables may be those of another application,
+     * whose nodes have not answered yet.
+     */
+    AWAITING_OWNER,
+
     /** Nobody refuses it: there is no contact, none answers, or a neighbour sends its data. */
     UNOPPOSED,
 
@@ -14,8 +20,16 @@ public enum JoinStatus {
     /** Its contacts refuse it. Writes to the database fail, its registration is withdrawn, and it waits. */
     REFUSED,
 
+    /** Members that cannot use their database still answer. It serves from the tables, without a link to them. */
+    UNVERIFIED,
+
     /** It has been synchronized. From now on, refusals change nothing. */
     ACCEPTED;
+
+    /** Whether it is still open if the node is refused. */
+    public boolean isPending() {
+        return this == SEARCHING || this == AWAITING_OWNER;
+    }
 
     /** Whether the node must neither serve nor rely on its own data, however long its peers stay silent. */
     public boolean isBlocked() {

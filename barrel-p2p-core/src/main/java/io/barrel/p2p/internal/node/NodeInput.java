@@ -109,18 +109,27 @@ public sealed interface NodeInput extends ProtocolInput {
     record ContactsTried(ContactSearchResult result, int refusals) implements NodeInput {}
 
     /**
-     * What the registry of the node and its failed handshakes show about nodes that are no members.
+     * What the registry of the node and its failed handshakes show.
      *
-     * @param exists whether the node has a registry
-     * @param excluded whether the registry is that of a cluster with another cookie
-     * @param unverified whether a member would admit this node, if both could use their database
-     * @param expectsRenewals whether expired rows may be those of running nodes
+     * @param expectsRenewals whether expired rows may be those of running nodes, which renew them after an outage
+     * @param leavesWork whether an older node that is no member may go on with the work that needs no database
      */
-    record RegistryRead(boolean exists, boolean excluded, boolean unverified, boolean expectsRenewals)
-            implements NodeInput {
+    record RegistryRead(RegistryDoubt doubt, boolean expectsRenewals, boolean leavesWork) implements NodeInput {
 
-        /** Those of a node without a registry. */
-        public static final RegistryRead NOTHING = new RegistryRead(false, false, false, false);
+        /** That of a node without a registry. */
+        public static final RegistryRead NOTHING = new RegistryRead(RegistryDoubt.NO_REGISTRY, false, false);
+    }
+
+    /**
+     * How far a node is that waits for its peers only while another instance serves.
+     *
+     * @param waiting whether it has not been ready yet
+     * @param outlastsRefusals whether it has served before, and nobody else does now
+     */
+    record Bootstrapping(boolean waiting, boolean outlastsRefusals) implements NodeInput {
+
+        /** That of a node that has been ready, or does not follow that rule. */
+        public static final Bootstrapping OVER = new Bootstrapping(false, false);
     }
 
     /** An input for one durable state. */

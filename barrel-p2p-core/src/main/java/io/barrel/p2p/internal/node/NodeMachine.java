@@ -147,6 +147,11 @@ public final class NodeMachine {
         return handled;
     }
 
+    /** As {@link NodeInput.RegistryRead#leavesWork}. Any thread. */
+    public boolean leavesWork() {
+        return context.join.leavesWork();
+    }
+
     /** The time of this node. */
     public NodeClock clock() {
         return time.clock();
@@ -273,7 +278,9 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.ContactsTried tried) {
             states.onContactsTried(tried, roster().view().count(MemberStatus.ALIVE));
         } else if (input instanceof NodeInput.RegistryRead facts) {
-            context.join.onRegistryRead(facts, context.now);
+            states.onRegistryRead(facts);
+        } else if (input instanceof NodeInput.Bootstrapping facts) {
+            context.join.onBootstrapping(facts, context.now);
         } else if (input instanceof NodeInput.OfSync syncInput) {
             states.enqueue(syncInput.stateName(), syncInput.input(), context.now);
         } else if (input instanceof NodeInput.HandOver begin) {

@@ -123,6 +123,7 @@ final class ReplicatedStates {
                     ports.random(),
                     members,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
+                    context.join::leavesWork,
                     clock.pauses());
             StatePorts statePorts = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
@@ -135,7 +136,8 @@ final class ReplicatedStates {
                     claim.arrivalTimeout().toMillis(),
                     hasNeighbours,
                     hasPeers,
-                    () -> context.join.status().isBlocked(),
+                    context.join::holdsSynchronization,
+                    context.join::isBootstrapping,
                     node -> roster.view()
                             .member(node)
                             .filter(member -> member.status() == MemberStatus.ALIVE)
@@ -192,6 +194,13 @@ final class ReplicatedStates {
                 context.join.onContactsTried(tried, hasNeighbours.getAsBoolean(), members, context.now));
         sync(input, context.now);
         enqueue(ClaimReplica.NAME, input, context.now);
+    }
+
+    void onRegistryRead(NodeInput.RegistryRead facts) {
+        if (facts.leavesWork() != context.join.leavesWork()) {
+            enqueue(ClaimReplica.NAME, new StateInput.WakeUp(), context.now);
+        }
+        context.join.onRegistryRead(facts, context.now);
     }
 
     /** Tells the {@link JoinMachine} how far the synchronization is. */

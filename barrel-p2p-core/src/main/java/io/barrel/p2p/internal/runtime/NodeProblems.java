@@ -6,6 +6,7 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.address.LocalAddresses;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
@@ -85,6 +86,7 @@ final class NodeProblems {
         if (info.state() != NodeState.JOINING
                 || tried.reasons().isEmpty()
                 || isLast(info)
+                || isUnverified(engine)
                 || engine.timeInState().compareTo(tried.mayBeFirst() ? STARTUP_GRACE : Problem.GRACE_PERIOD) < 0) {
             return Stream.empty();
         }
@@ -99,8 +101,14 @@ final class NodeProblems {
         return Stream.of(problem.loggedBy("io.barrel.p2p.contacts.JoinReport", Map.of()));
     }
 
+    /** The registry reports that, with its own cause and fix. */
+    private static boolean isUnverified(NodeEngine engine) {
+        return engine.joinStatus() == JoinStatus.AWAITING_DATABASE || engine.joinStatus() == JoinStatus.UNVERIFIED;
+    }
+
     private static String checkNetwork(NodeInfo info) {
-        return "Check that the other nodes run, that barrel.p2p.contact-nodes names their listen ports, and that UDP"
+        return "Check that the other nodes run, and repair or delete those that crash. If they run, check that"
+                + " barrel.p2p.contact-nodes names their listen ports, and that UDP"
                 + " (not TCP) passes between those and port "
                 + info.self().address().port() + " of this node.";
     }
@@ -111,7 +119,7 @@ final class NodeProblems {
             return Stream.of(ProblemCode.NOT_SYNCHRONIZED.error(
                     null, sync.problem().orElseThrow(), "Restart this node with more heap."));
         }
-        if (isPending(sync) && engine.contactResults().refused() > 0) {
+        if (isPending(sync) && engine.joinStatus() == JoinStatus.REFUSED) {
             return notSynchronized(
                     "authentication with its seed nodes fails", "Compare its cookie, keys and clock with theirs.");
         }
@@ -121,7 +129,7 @@ final class NodeProblems {
     /** A node passes through this after each start and each pause. */
     private Stream<Problem> stillSynchronizing(NodeEngine engine) {
         SyncStatus sync = lifecycle.capabilities.synchronization.status();
-        if (!isPending(sync) || engine.contactResults().refused() > 0) {
+        if (!isPending(sync) || engine.joinStatus() == JoinStatus.REFUSED || isUnverified(engine)) {
             return Stream.empty();
         }
         return sync.state() == SyncState.WAITING

@@ -14,6 +14,7 @@ public enum ProblemCode {
     MEMBER_SUSPECTED("members"),
     MEMBERS_LOST("node"),
     TOO_FEW_PEERS("views"),
+    READY_NAME_WRONG("views"),
     DISCOVERY_FAILING("views"),
     ADDRESS_UNREACHABLE("views"),
     UPDATES_REFUSED("sync"),

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client.lock;
 
 import io.barrel.p2p.internal.base.Sha256;
+import io.barrel.p2p.internal.state.claim.LeaderEvents;
 import io.barrel.p2p.leader.LeaderElection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -9,7 +10,7 @@ import java.util.Base64;
 final class LockNames {
 
     /** Nodes of release 2 hold a lock by leading the election with this prefix. */
-    private static final String PREFIX = "shedlock:";
+    private static final String PREFIX = LeaderEvents.LOCK_PREFIX;
 
     /** In bytes of UTF-8. */
     private static final int MAX_BYTES = LeaderElection.MAX_NAME - PREFIX.length();

@@ -18,4 +18,7 @@ public interface LockPort extends ClaimPort {
      * @throws java.util.concurrent.RejectedExecutionException if the node has stopped
      */
     void onLoop(Runnable task);
+
+    /** Whether a node that is no member may grant the locks that have no lease. */
+    boolean leavesWork();
 }

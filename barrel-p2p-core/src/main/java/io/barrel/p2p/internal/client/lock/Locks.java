@@ -94,7 +94,9 @@ public final class Locks implements Capability {
         completeOnStop(locks, lease.end(), () -> lease.end().complete(null));
         Runnable ask =
                 () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
-        if (exclusive == null) {
+        if (exclusive == null && locks != null && locks.node.leavesWork()) {
+            decision.complete(Result.REFUSED);
+        } else if (exclusive == null) {
             ask.run();
         } else {
             acquireExclusively(lease, exclusive, ask, () -> exclusive.acquire(atMostMillis, atLeastMillis));

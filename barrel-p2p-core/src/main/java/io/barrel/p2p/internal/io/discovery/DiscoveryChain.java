@@ -112,11 +112,28 @@ public final class DiscoveryChain {
      * directories and registries. DNS may list only nodes that are ready, and of other backends nothing is known.
      */
     public boolean isConclusive() {
-        return backends.stream()
-                .map(SerializedBackend::backend)
-                .allMatch(backend -> backend instanceof FileDiscovery
-                        || backend instanceof NodeRegistry
-                        || (backend instanceof StaticDiscovery list && !list.hasDnsNames()));
+        return backends.stream().map(SerializedBackend::backend).allMatch(DiscoveryChain::isConclusive);
+    }
+
+    private static boolean isConclusive(DiscoveryBackend backend) {
+        return backend instanceof FileDiscovery
+                || backend instanceof NodeRegistry
+                || (backend instanceof StaticDiscovery list && !list.hasDnsNames());
+    }
+
+    /** What DNS and the backends of the application list now. One that fails lists nothing. */
+    public List<Contact> dnsContacts() {
+        List<Contact> found = new ArrayList<>();
+        backends.stream()
+                .filter(backend -> !isConclusive(backend.backend()))
+                .forEach(backend -> invoke(backend, "look-up of peers", new LinkedHashMap<>(), target -> {
+                    if (target instanceof IncrementalDiscovery incremental) {
+                        incremental.resolve(found::add);
+                    } else {
+                        found.addAll(target.contacts());
+                    }
+                }));
+        return found;
     }
 
     /**

@@ -62,6 +62,9 @@ public interface NodeRegistry extends DiscoveryBackend {
 
     /** Whose cookie the registry had on record when this node started. */
     enum Owner {
+        /** The first statement has not ended. */
+        UNREAD,
+
         UNKNOWN,
         THIS_CLUSTER,
         ANOTHER_CLUSTER

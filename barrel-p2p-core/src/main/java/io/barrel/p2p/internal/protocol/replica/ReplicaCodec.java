@@ -99,7 +99,8 @@ public final class ReplicaCodec {
                 .setEntries(state.entries())
                 .setWithArchive(state.withArchive())
                 .setProposal(state.proposal())
-                .setMetAt(state.metAt());
+                .setMetAt(state.metAt())
+                .setProvisional(state.provisional());
     }
 
     private static ReplicaProto.Compare.Builder encode(Compare compare) {
@@ -211,7 +212,8 @@ public final class ReplicaCodec {
                 from.getEntries(),
                 from.getWithArchive(),
                 from.getProposal(),
-                from.getMetAt());
+                from.getMetAt(),
+                from.getProvisional());
     }
 
     private static Receipt receipt(ReplicaProto.Flushed from) {

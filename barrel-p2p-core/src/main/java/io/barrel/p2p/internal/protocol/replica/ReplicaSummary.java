@@ -13,6 +13,7 @@ package io.barrel.p2p.internal.protocol.replica;
  * @param withArchive whether the sync session includes {@linkplain ReplicaEntry#isArchived archived} entries
  * @param proposal without a lineage: the one that it would begin; otherwise 0
  * @param metAt when two lineages met that are still merging; 0 if none are
+ * @param provisional whether its node has never been ready, nor synchronized with the copy of one that has
  */
 public record ReplicaSummary(
         long lineage,
@@ -23,7 +24,8 @@ public record ReplicaSummary(
         int entries,
         boolean withArchive,
         long proposal,
-        long metAt) {
+        long metAt,
+        boolean provisional) {
 
     /** The distance of a node that expects no entries from anywhere. More hops than an overlay of 1,000 nodes has. */
     public static final int FAR = 8;
@@ -46,7 +48,7 @@ public record ReplicaSummary(
             boolean full,
             int entries,
             boolean withArchive) {
-        this(lineage, lineageSince, horizon, distance, full, entries, withArchive, 0, 0);
+        this(lineage, lineageSince, horizon, distance, full, entries, withArchive, 0, 0, false);
     }
 
     /** Whether it has completed its first synchronization, and has refused nothing for lack of capacity. */

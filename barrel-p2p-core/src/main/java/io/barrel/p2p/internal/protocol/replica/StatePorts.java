@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param random the only source of randomness
  * @param members how many members are alive or suspected, this node included
  * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
+ * @param leavesWork whether a node that is no member goes on with the work that the database does not guard
  * @param pauses the pauses of the node
  */
 public record StatePorts(
@@ -34,4 +35,5 @@ public record StatePorts(
         RandomGenerator random,
         IntSupplier members,
         boolean alwaysLeased,
+        BooleanSupplier leavesWork,
         PauseDetector pauses) {}

@@ -22,6 +22,7 @@ public final class SyncView {
 
     volatile Phase phase = Phase.WAITING;
     volatile boolean hasBeenSynchronized;
+    volatile boolean hasServedCopy;
     volatile int entries;
     volatile int expectedEntries;
     volatile int tombstones;
@@ -43,6 +44,11 @@ public final class SyncView {
     /** Whether it was synchronized at some time since the start of the node. */
     public boolean hasBeenSynchronized() {
         return hasBeenSynchronized;
+    }
+
+    /** Whether it was synchronized with a copy that is not {@linkplain ReplicaSummary#provisional provisional}. */
+    public boolean hasServedCopy() {
+        return hasServedCopy;
     }
 
     /** How many entries it holds, tombstones included. */

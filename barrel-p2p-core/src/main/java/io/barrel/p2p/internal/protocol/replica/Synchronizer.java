@@ -238,6 +238,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return !neighbours.isEmpty() || ports.hasNeighbours().getAsBoolean();
     }
 
+    private boolean isProvisional() {
+        return !view.hasServedCopy && ports.isBootstrapping().getAsBoolean();
+    }
+
     /** The timer has fired. */
     void tick() {
         period = 0;
@@ -287,13 +291,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         }
     }
 
-    /** Whether the history has writes or a downtime on record that a neighbour or the shared store can settle. */
+    /** Whether a neighbour or the shared store can settle writes or a downtime on record, or a provisional copy. */
     private boolean needsConfirmation() {
         return isSynchronized()
                 && !left
                 && (neighbours.isEmpty()
                         ? reconciler != null && history.hasUnconfirmedWrites()
-                        : history.hasDowntime() || history.hasUnconfirmedWrites());
+                        : history.hasDowntime() || history.hasUnconfirmedWrites() || isProvisional());
     }
 
     private void requestConfirmation() {
@@ -464,7 +468,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 table.hasHadData() ? table.tree.size() : 0,
                 withArchive,
                 history.proposal(random),
-                table.lineageMerge().metAt());
+                table.lineageMerge().metAt(),
+                isProvisional());
     }
 
     @Override
@@ -534,6 +539,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             if (peer == null) {
                 becomeSynchronized();
             } else if (peer.isSynchronized() && (session.withArchive || isSynchronized())) {
+                view.hasServedCopy |= !peer.provisional();
                 history.inherit(peer);
                 becomeSynchronized();
             }
@@ -551,6 +557,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     @Override
     public void onFlushRequested(NodeId peer, long session, ReplicaSummary summary) {
         checkOverflow();
+        view.hasServedCopy |= summary.isSynchronized() && !summary.provisional() && !isFull();
         if (state.isFilling()
                 && !lineages.isStale()
                 && summary.isSynchronized()

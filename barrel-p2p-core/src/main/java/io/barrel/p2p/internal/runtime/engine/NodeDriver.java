@@ -181,13 +181,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 this::onContactsExhausted);
         this.registry = context.discovery
                 .registry()
-                .map(table -> new RegistryMonitor(
-                        table,
-                        loop,
-                        threads.announcement,
-                        roster(),
-                        contact -> contacts.probe(contact, responded -> {}),
-                        this::feed))
+                .map(table ->
+                        new RegistryMonitor(table, loop, threads.announcement, roster(), contacts::probe, this::feed))
                 .orElse(null);
         this.durability = durability;
         this.timers = new NodeTimers(loop, this::onTimer);
@@ -355,7 +350,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     void dialFailed(DialRequest dial, DialFailure failure) {
         links.dialFailed(dial, failure);
-        boolean foreign = registry != null && registry.onDialFailed(failure);
+        boolean foreign = registry != null && registry.onDialFailed(dial, failure);
         contacts.dialFailed(
                 dial,
                 foreign ? new DialFailure(failure.kind(), AuthFailure.DATABASE_MISMATCH, failure.detail()) : failure);
@@ -651,6 +646,11 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     @Override
     public void onDropped(Dropped dropped) {
         context.shared.statistics.count(dropped);
+    }
+
+    /** Any thread. */
+    boolean leavesWork() {
+        return machine.leavesWork();
     }
 
     /** Any thread. */

@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.client.gossip.GossipPort;
 import io.barrel.p2p.internal.client.lease.LeasePort;
 import io.barrel.p2p.internal.client.lock.LockPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
+import io.barrel.p2p.internal.io.disk.ServedMarker;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
@@ -32,6 +33,8 @@ import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
 import io.barrel.p2p.internal.runtime.access.RevocationManager;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastForwarder;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastQueue;
+import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
+import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
 import io.barrel.p2p.internal.runtime.link.LinkMigrations;
 import io.barrel.p2p.internal.runtime.link.LinkPathQuery;
@@ -96,6 +99,7 @@ public final class NodeEngine
     private final StoreWriter store;
     private final Durability durability;
     private final SyncDriver sync;
+    private final Optional<BootstrapMonitor> bootstrap;
 
     /** Wires the components of a node, without starting it. */
     public NodeEngine(NodeContext context) {
@@ -127,6 +131,20 @@ public final class NodeEngine
                 context.problems);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
         this.driver = new NodeDriver(context, durability, sync, revocationManager, incarnations, this::clockSet);
+        this.bootstrap = context.shared
+                .options(BootstrapConfig.class)
+                .map(config -> new BootstrapMonitor(
+                        config,
+                        ServedMarker.in(context.data.path()),
+                        context.store.status().damaged().isPresent(),
+                        new BootstrapMonitor.Ports(
+                                loop,
+                                threads.discovery,
+                                context.discovery,
+                                this::info,
+                                driver.roster(),
+                                () -> DurableStates.of(this),
+                                this::feed)));
         this.messaging = Optional.of(driver.messages());
         this.maintenance = new NodeMaintenance(context, driver);
         this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);
@@ -166,6 +184,10 @@ public final class NodeEngine
     /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
         store.restore(context.store.takeContent());
+        bootstrap.ifPresent(monitor -> {
+            monitor.start();
+            context.problems.check(monitor::problems);
+        });
         context.bound.opener().open(authenticator, driver.listener());
         Peer self = context.self();
         log.atInfo()
@@ -203,6 +225,16 @@ public final class NodeEngine
     /** Whether its cluster accepts the node. */
     public JoinStatus joinStatus() {
         return driver.joinStatus();
+    }
+
+    /** Empty unless the node waits for its peers only while another instance serves. */
+    public Optional<BootstrapMonitor> bootstrap() {
+        return bootstrap;
+    }
+
+    @Override
+    public boolean leavesWork() {
+        return driver.leavesWork();
     }
 
     /** How long the node has been in its current state. */

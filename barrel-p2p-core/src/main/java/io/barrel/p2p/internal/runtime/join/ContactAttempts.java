@@ -24,6 +24,7 @@ final class ContactAttempts {
     private final Map<String, String> lookups = new LinkedHashMap<>();
     private int known;
     private int refused;
+    private int unverified;
     private int unresolved;
     private boolean selfListed;
     private boolean foreignListed;
@@ -73,6 +74,7 @@ final class ContactAttempts {
         }
         if (failure.responded()) {
             refused++;
+            unverified += failure.authentication() == AuthFailure.DATABASE_UNAVAILABLE ? 1 : 0;
         } else if (failure.kind() == DialFailure.Kind.UNRESOLVED) {
             unresolved++;
         }
@@ -105,6 +107,11 @@ final class ContactAttempts {
     /** How many contacts answered, and refused this node or were refused by it. */
     int refused() {
         return refused;
+    }
+
+    /** The same, without those that only could not be verified in a database. */
+    int refusals() {
+        return refused - unverified;
     }
 
     /** Whether there was no contact to try, and no look-up failed. */

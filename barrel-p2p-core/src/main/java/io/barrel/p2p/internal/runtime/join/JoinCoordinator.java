@@ -33,7 +33,7 @@ public final class JoinCoordinator {
     private static final Logger report = LoggerFactory.getLogger("io.barrel.p2p.contacts.JoinReport");
 
     /** How long a DNS answer may be out of date: the cache of CoreDNS in Kubernetes' default configuration. */
-    private static final long DNS_CACHE_MILLIS = 30_000;
+    static final long DNS_CACHE_MILLIS = 30_000;
 
     private final NodeId self;
     private final Loop loop;
@@ -186,7 +186,7 @@ public final class JoinCoordinator {
             recordAttempts(tried);
             adviseOnce(tried);
             feed.accept(new MembershipInput.NoContact());
-            exhausted.onExhausted(tried.isEmpty(), tried.refused());
+            exhausted.onExhausted(tried.isEmpty(), tried.refusals());
         });
     }
 
@@ -222,7 +222,7 @@ public final class JoinCoordinator {
         finder.find(source, alreadyReached, onReached, tried -> {
             log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
             beyondNeighbours = tried.snapshot();
-            exhausted.onExhausted(false, tried.refused());
+            exhausted.onExhausted(false, tried.refusals());
         });
     }
 

@@ -46,9 +46,16 @@ final class RegistryEvidence {
     private long refusedSince;
     private long refusedAt;
 
+    /** Whether a dial has lately failed only because one of the two nodes could not use its table. */
     private boolean unverified;
+
     private long unverifiedSince;
-    private long unverifiedAt;
+    private long unverifiedAt = Long.MIN_VALUE / 2;
+
+    /** Whether a dial has begun to learn if the node runs, and whether any has ended. */
+    private boolean probing;
+
+    private boolean probed;
 
     /** Whether the row was not renewed although the node had reason to. */
     private boolean frozen;
@@ -87,7 +94,7 @@ final class RegistryEvidence {
         if (now - refusedAt > (isCopy() ? NodeRegistry.EXPIRY.toMillis() : RETRY_MILLIS)) {
             refusal = null;
         }
-        unverified &= next != null && now - unverifiedAt < REDIAL_MILLIS;
+
         precedes &= now - refusedAt < NodeRegistry.EXPIRY.toMillis();
         frozen = refusal != null
                 && !usesDatabase
@@ -118,7 +125,38 @@ final class RegistryEvidence {
     void onUnverified(long now) {
         unverifiedSince = unverified ? unverifiedSince : now;
         unverifiedAt = now;
-        unverified = row != null && !isCopy();
+        unverified = !isCopy();
+    }
+
+    /** Time has passed, whether or not the registry can be read. */
+    void onTick(long now) {
+        unverified &= now - unverifiedAt < REDIAL_MILLIS;
+    }
+
+    /** Whether it may still run without its database, although it is silent now. */
+    boolean wasUnverified(long now) {
+        return now - unverifiedAt < NodeRegistry.EXPIRY.toMillis() && refusal == null;
+    }
+
+    /** Whether it has started before that time. A node without a row has run for so long that it has expired. */
+    boolean isOlderThan(long startedAt) {
+        return row == null || row.startedAt() < startedAt;
+    }
+
+    /** Whether its row is valid, and no dial has shown yet if it runs. */
+    boolean isUnprobed() {
+        return !probed && row != null && !row.isExpired();
+    }
+
+    /** Returns true once, if it is to be dialled for that. */
+    boolean beginProbe() {
+        boolean begins = isUnprobed() && !probing;
+        probing |= begins;
+        return begins;
+    }
+
+    void onProbed() {
+        probed = true;
     }
 
     boolean isUnverified() {
@@ -158,8 +196,8 @@ final class RegistryEvidence {
         return renewals > 0 && refusal == null;
     }
 
-    boolean isEmpty() {
-        return row == null && refusal == null;
+    boolean isEmpty(long now) {
+        return row == null && refusal == null && !wasUnverified(now);
     }
 
     Optional<Finding> finding(boolean foreign) {

@@ -9,9 +9,11 @@ import io.barrel.p2p.internal.io.discovery.NodeRegistry.Owner;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.RegistryDoubt;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
@@ -26,9 +28,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,8 +50,14 @@ public final class RegistryMonitor implements RegistryCheck {
     /** How long a handshake waits for the registry: less than a dial may take. The next one finds the result. */
     private static final long ADMISSION_MILLIS = 2_000;
 
+    /** When a node that is not synchronized yet dials the older nodes that its peers do not know. */
+    private static final long PROBE_MILLIS = 10_000;
+
     /** Bounds the nodes that are remembered for a failed handshake. */
     private static final int MAX_OUTSIDERS = 2_048;
+
+    /** How many of them are dialled in one tick. */
+    private static final int MAX_PROBES = 128;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.AnnouncementUpkeep");
 
@@ -54,7 +65,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private final Loop loop;
     private final Executor worker;
     private final Roster roster;
-    private final Consumer<Contact> dial;
+    private final BiConsumer<Contact, Consumer<Boolean>> dial;
     private final Consumer<NodeInput.RegistryRead> machine;
     private final Map<NodeId, RegistryEvidence> outsiders = new LinkedHashMap<>();
 
@@ -65,9 +76,11 @@ public final class RegistryMonitor implements RegistryCheck {
     private boolean reading;
     private boolean renewalDue;
     private JoinStatus status = JoinStatus.SEARCHING;
+    private boolean accepted;
     private boolean claimed;
     private long readAt;
     private long prunedAt;
+    private long redialledAt = Long.MIN_VALUE / 2;
     private long promptedAt = Long.MIN_VALUE / 2;
     private long undisputedSince;
 
@@ -75,7 +88,7 @@ public final class RegistryMonitor implements RegistryCheck {
      * Does nothing before {@link #start}.
      *
      * @param worker the thread that announces and withdraws this node
-     * @param dial tries to join through a contact
+     * @param dial tries to join through a contact, and reports whether it has answered
      * @param machine takes what the registry shows, after each review
      */
     public RegistryMonitor(
@@ -83,7 +96,7 @@ public final class RegistryMonitor implements RegistryCheck {
             Loop loop,
             Executor worker,
             Roster roster,
-            Consumer<Contact> dial,
+            BiConsumer<Contact, Consumer<Boolean>> dial,
             Consumer<NodeInput.RegistryRead> machine) {
         this.registry = registry;
         this.loop = loop;
@@ -98,21 +111,51 @@ public final class RegistryMonitor implements RegistryCheck {
 
     /** The node has been announced, or that takes long. */
     public void start() {
+        review();
         read();
         loop.schedule(this::tick, TICK_MILLIS);
     }
 
     private void tick() {
         loop.schedule(this::tick, TICK_MILLIS);
+        outsiders.values().forEach(evidence -> evidence.onTick(loop.now()));
         review();
         if (loop.now() - readAt >= (mustRenew() ? DOUBT_MILLIS : READ_MILLIS)) {
             read();
             outsiders.values().stream()
                     .filter(RegistryEvidence::isWorthDialling)
-                    .map(RegistryEvidence::peer)
                     .findFirst()
-                    .ifPresent(peer -> dial.accept(new Contact(peer.node(), peer.address())));
+                    .ifPresent(this::dial);
         }
+        if (loop.now() - redialledAt >= DOUBT_MILLIS) {
+            redialledAt = loop.now();
+            outsiders.values().stream()
+                    .filter(evidence -> evidence.wasUnverified(loop.now()))
+                    .toList()
+                    .forEach(this::dial);
+        }
+        if (accepted || loop.now() - startedAt >= PROBE_MILLIS) {
+            predecessors()
+                    .filter(RegistryEvidence::beginProbe)
+                    .limit(MAX_PROBES)
+                    .toList()
+                    .forEach(this::dial);
+        }
+    }
+
+    private void dial(RegistryEvidence evidence) {
+        dial.accept(new Contact(evidence.peer().node(), evidence.peer().address()), answered -> evidence.onProbed());
+    }
+
+    /** The nodes that have started before this one, and that its cluster has never had as members. */
+    private Stream<RegistryEvidence> predecessors() {
+        return outsiders.values().stream()
+                .filter(evidence -> roster.member(evidence.peer().node()).isEmpty())
+                .filter(evidence -> evidence.isOlderThan(registration(evidence).startedAt()));
+    }
+
+    private NodeRegistration registration(RegistryEvidence evidence) {
+        return registry.registration(evidence.peer().node());
     }
 
     private boolean mustRenew() {
@@ -127,17 +170,35 @@ public final class RegistryMonitor implements RegistryCheck {
         outsiders
                 .values()
                 .removeIf(evidence -> isMember(evidence.peer().node())
-                        || (evidence.isEmpty() && (isAccepted() || !evidence.excludes(isForeign()))));
+                        || (evidence.isEmpty(loop.now()) && (accepted || !evidence.excludes(isForeign()))));
+        boolean unverified = unverified().findAny().isPresent();
         List<Finding> findings = outsiders.values().stream()
                 .flatMap(evidence -> evidence.finding(isForeign()).stream())
-                .filter(finding -> !isAccepted() || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
+                .filter(finding -> unverified || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
                 .filter(finding -> status != JoinStatus.REFUSED || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
                 .toList();
         if (findings.stream().anyMatch(finding -> finding.cause() != NodeRegistry.Cause.COPIED_DATABASE)) {
             undisputedSince = loop.now();
         }
         registry.report(findings);
-        machine.accept(new NodeInput.RegistryRead(true, isExcluded(), isUnverified(), expectsRenewals()));
+        boolean leavesWork = unverified || predecessors().anyMatch(RegistryEvidence::isUnprobed);
+        machine.accept(new NodeInput.RegistryRead(doubt(), expectsRenewals(), leavesWork));
+    }
+
+    private RegistryDoubt doubt() {
+        NodeRegistration ours = unverified().findAny().map(this::registration).orElse(null);
+        boolean listed = outsiders.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+        if (isExcluded()) {
+            return RegistryDoubt.EXCLUDED;
+        } else if (ours != null) {
+            // Without a store, the members have the only copy.
+            return ours.written() && ours.storeId() != 0
+                    ? RegistryDoubt.MEMBER_WITHOUT_DATABASE
+                    : RegistryDoubt.UNVERIFIED;
+        } else if (registry.owner() == Owner.UNREAD || (listed && isForeign())) {
+            return RegistryDoubt.OTHER_OWNER;
+        }
+        return listed ? RegistryDoubt.LISTED_NODE : RegistryDoubt.NONE;
     }
 
     private RegistryEvidence evidence(NodeId node, PeerAddress address) {
@@ -164,9 +225,8 @@ public final class RegistryMonitor implements RegistryCheck {
         readAt = loop.now();
         Update update = nextUpdate();
         // A new cookie takes over once the former one has stayed away for longer than a restart takes.
-        boolean claims = isAccepted()
-                && !claimed
-                && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
+        boolean claims =
+                accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
         List<Consumer<Boolean>> callers = List.copyOf(waiting);
         waiting.clear();
         Tasks.executeOrDrop(worker, () -> refresh(update, claims, callers));
@@ -287,6 +347,11 @@ public final class RegistryMonitor implements RegistryCheck {
             if (report.byPeer()) {
                 onRefusal(node, report.address(), failure);
             }
+        } else if (failure == AuthFailure.DATABASE_UNAVAILABLE && !report.incoming()) {
+            if (report.byPeer() && outsiders.size() < MAX_OUTSIDERS) {
+                // Its row may have expired by now.
+                evidence(node, report.address()).onUnverified(loop.now());
+            }
         } else if (report.incoming()) {
             // The peer watches this node's row, to learn whether its table is a copy.
             renewalDue = true;
@@ -323,10 +388,11 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     /** A dial has failed. Returns whether it met a node of another environment, for which this one must not wait. */
-    public boolean onDialFailed(DialFailure failure) {
+    public boolean onDialFailed(DialRequest request, DialFailure failure) {
         NodeId node = failure.node();
         AuthFailure reason = failure.authentication();
         review();
+        Optional.ofNullable(request.expected()).map(outsiders::get).ifPresent(RegistryEvidence::onProbed);
         RegistryEvidence evidence = node == null ? null : outsiders.get(node);
         if (evidence != null && reason == AuthFailure.DATABASE_UNAVAILABLE) {
             evidence.onUnverified(loop.now());
@@ -339,20 +405,20 @@ public final class RegistryMonitor implements RegistryCheck {
             return evidence.isCopy();
         }
         boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
-        if (!first && !isAccepted() && outsiders.size() < MAX_OUTSIDERS) {
+        if (!first && !accepted && outsiders.size() < MAX_OUTSIDERS) {
             evidence.onPrecedes();
         }
         return first;
     }
 
     /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
-    boolean isExcluded() {
-        return !isAccepted() && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
+    private boolean isExcluded() {
+        return !accepted && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
     }
 
-    /** Whether a listed node would admit this one, if it could find it in its table. */
-    private boolean isUnverified() {
-        return outsiders.values().stream().anyMatch(RegistryEvidence::isUnverified);
+    /** The nodes that would admit this one if both could use their table. An accepted node ignores younger ones. */
+    private Stream<RegistryEvidence> unverified() {
+        return (accepted ? predecessors() : outsiders.values().stream()).filter(RegistryEvidence::isUnverified);
     }
 
     /** Whether expired rows may be those of running nodes, which renew them now that an outage has ended. */
@@ -367,10 +433,7 @@ public final class RegistryMonitor implements RegistryCheck {
             loop.schedule(this::read, next == JoinStatus.REFUSED ? TICK_MILLIS : 0);
         }
         status = next;
+        accepted |= next == JoinStatus.ACCEPTED;
         registry.setStatus(next);
-    }
-
-    private boolean isAccepted() {
-        return status == JoinStatus.ACCEPTED;
     }
 }

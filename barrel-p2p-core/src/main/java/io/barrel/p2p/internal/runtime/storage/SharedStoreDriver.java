@@ -258,7 +258,7 @@ public final class SharedStoreDriver implements Durability {
     public void onJoinStatus(JoinStatus status) {
         boolean refused = status == JoinStatus.REFUSED;
         writer.hold(
-                refused || status == JoinStatus.SEARCHING,
+                refused || status.isPending(),
                 refused ? new StoreException(Reason.FAILED, NodeRegistry.REFUSED, null) : null);
         listener.run();
     }

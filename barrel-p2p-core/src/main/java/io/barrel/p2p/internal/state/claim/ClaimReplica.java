@@ -62,6 +62,8 @@ public final class ClaimReplica extends OwnedState {
     /** Whether the clock of this node is right. */
     private boolean clockValid = true;
 
+    private boolean leavesWork;
+
     /** Creates a replica that knows no claims yet. */
     public ClaimReplica(
             ClaimConfig config,
@@ -208,8 +210,15 @@ public final class ClaimReplica extends OwnedState {
         return CommandResult.DONE;
     }
 
-    private boolean mayClaim() {
-        return clockValid && startupGate.isOpen();
+    private boolean mayClaim(String name, Participation participation) {
+        return clockValid && startupGate.isOpen() && !isLeftToNonMember(name, participation);
+    }
+
+    /** Jobs, reminders and locks decide this for each run. */
+    private boolean isLeftToNonMember(String name, Participation participation) {
+        return leavesWork
+                && !participation.isExclusive()
+                && (LeaderEvents.isOfApplication(name) || ShardEvents.NAMES.matches(name));
     }
 
     private ClaimGroup group(String name) {
@@ -234,6 +243,15 @@ public final class ClaimReplica extends OwnedState {
             participations.forEach((name, participation) -> {
                 if (!clockValid) {
                     participation.loseAll(LossReason.WRONG_CLOCK);
+                }
+                changed.add(name);
+            });
+        }
+        if (leavesWork != ports().leavesWork().getAsBoolean()) {
+            leavesWork = !leavesWork;
+            participations.forEach((name, participation) -> {
+                if (isLeftToNonMember(name, participation)) {
+                    participation.loseAll(LossReason.OUTBID);
                 }
                 changed.add(name);
             });
@@ -320,7 +338,7 @@ public final class ClaimReplica extends OwnedState {
             }
             Participation participation = participations.get(name);
             if (participation != null) {
-                participation.review(group, mayClaim(), startupGate.linkedSince(), now());
+                participation.review(group, mayClaim(name, participation), startupGate.linkedSince(), now());
                 publishClaim(name, participation, group);
             }
             if (group.isEmpty() && !participations.containsKey(name)) {
@@ -332,7 +350,8 @@ public final class ClaimReplica extends OwnedState {
     private void publishClaim(String name, Participation participation, ClaimGroup group) {
         ByteString value = participation.isFinished()
                 ? null
-                : ClaimCodec.encode(participation.claim(group, mayClaim(), now()), scopes.scopeIn(name));
+                : ClaimCodec.encode(
+                        participation.claim(group, mayClaim(name, participation), now()), scopes.scopeIn(name));
         if (value == null) {
             participations.remove(name);
         }

@@ -13,7 +13,15 @@ public final class LeaderEvents {
     /** The names of the groups of claims that are elections. */
     public static final GroupNames NAMES = new GroupNames("leader:", "an election", LeaderElection.MAX_NAME);
 
+    /** How the names of the elections begin that choose who grants locks. */
+    public static final String LOCK_PREFIX = "shedlock:";
+
     private LeaderEvents() {}
+
+    /** Whether a group is an election of the application. */
+    static boolean isOfApplication(String group) {
+        return NAMES.matches(group) && !NAMES.name(group).startsWith(LOCK_PREFIX);
+    }
 
     static List<LeaderChanged> of(String group, GroupView before, GroupView after) {
         if (!NAMES.matches(group)) {

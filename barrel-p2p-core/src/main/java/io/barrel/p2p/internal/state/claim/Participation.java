@@ -81,6 +81,10 @@ final class Participation {
         this.joined = clock.now();
     }
 
+    boolean isExclusive() {
+        return options.exclusive();
+    }
+
     /** Takes part again, or with other options. */
     void enter(ClaimOptions newOptions, boolean isChecked, long now) {
         options = newOptions;

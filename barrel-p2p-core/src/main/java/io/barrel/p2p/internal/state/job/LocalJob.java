@@ -22,9 +22,6 @@ final class LocalJob extends LocalTask {
     @Nullable
     JobStandby standby;
 
-    /** Whether it runs only under a lease. */
-    boolean exclusive;
-
     /** Whether the client was told to keep that lease. */
     boolean leaseWanted;
 

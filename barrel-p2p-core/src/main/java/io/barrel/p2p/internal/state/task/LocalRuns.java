@@ -50,7 +50,8 @@ public final class LocalRuns {
         quotas.limited.onUsageChanged(before, limited.size());
     }
 
-    private boolean isLimited(String job) {
+    /** Whether its runs need the resource of the {@link RunLimit}: they are recorded in the database. */
+    boolean isLimited(String job) {
         return topic.equals(ScheduleCodec.JOBS) ? quotas.limit.jobs().contains(job) : isTopicLimited();
     }
 

@@ -14,6 +14,9 @@ public class LocalTask {
     /** Whether this node has the seat that decides who runs it. */
     public boolean held;
 
+    /** Whether it is a job that runs only under its lease. */
+    public boolean exclusive;
+
     /** Whether no run may begin, because the job is exclusive and this node does not have its lease. */
     public boolean lacksLease;
 

@@ -214,7 +214,7 @@ public final class TaskRunner {
 
     private void runAssigned(LocalTask task, JobState state, long wall) {
         task.runsNext = true;
-        if (state.due() > wall || !table.isSynchronized() || task.lacksLease) {
+        if (state.due() > wall || !table.isSynchronized() || task.lacksLease || isLeftToNonMember(task)) {
             deadlines.add(
                     task.name,
                     now + (state.due() > wall ? Math.min(MAX_REVIEW_MILLIS, state.due() - wall) : RECHECK_MILLIS));
@@ -237,7 +237,7 @@ public final class TaskRunner {
     public void runIfDue(LocalTask task) {
         task.runsNext = true;
         JobState state = table.state(task.name);
-        if (!isCurrent()) {
+        if (!isCurrent() || isLeftToNonMember(task)) {
             // Others may have taken over, or know more.
             deadlines.add(task.name, now + RECHECK_MILLIS);
         } else if (mayBeStale(task) && (state == null || !state.isStarted())) {
@@ -256,6 +256,20 @@ public final class TaskRunner {
     /** Whether the task may be with a node that is no member, whose progress a write of this node would replace. */
     private boolean mayBeStale(LocalTask task) {
         return ports.alwaysLeased() && task.lacksLease;
+    }
+
+    /**
+     * Whether a member that cannot use its database may run the task too. It cannot take a lease or record a run, and
+     * does not know the reminders that this node or its peers have set.
+     */
+    private boolean isLeftToNonMember(LocalTask task) {
+        if (!ports.leavesWork().getAsBoolean() || ports.alwaysLeased() || task.exclusive || runs.isLimited(task.name)) {
+            return false;
+        }
+        ScheduleEntry entry = table.entry(task.name);
+        return entry == null
+                || entry.topic().equals(ScheduleCodec.JOBS)
+                || ports.roster().apply(entry.writer()) == null;
     }
 
     private boolean isCurrent() {

@@ -113,7 +113,7 @@ final class ReplicaNet {
         private LwwMap durableMap() {
             LongSupplier wall = () -> EPOCH + now + skew;
             StatePorts ports = new StatePorts(
-                    id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false, pauses);
+                    id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false, () -> false, pauses);
             SyncPorts sync = new SyncPorts(
                     id,
                     wall,
@@ -122,6 +122,7 @@ final class ReplicaNet {
                     20_000,
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty(),
+                    () -> false,
                     () -> false,
                     nodes::containsKey,
                     absent,

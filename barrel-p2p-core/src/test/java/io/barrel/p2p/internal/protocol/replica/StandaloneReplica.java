@@ -30,7 +30,17 @@ public final class StandaloneReplica {
             RandomGenerator random) {
         HybridClock clock = new HybridClock(wall, Duration.ofMinutes(1));
         return new StatePorts(
-                self, incarnation, clock, wall, () -> false, roster, random, () -> 2, false, new PauseDetector());
+                self,
+                incarnation,
+                clock,
+                wall,
+                () -> false,
+                roster,
+                random,
+                () -> 2,
+                false,
+                () -> false,
+                new PauseDetector());
     }
 
     /** Ports without a limit on memory, and without members. */
@@ -41,6 +51,7 @@ public final class StandaloneReplica {
                 new NodeMemory(Long.MAX_VALUE).data(),
                 SyncPorts.MAX_TOMBSTONES,
                 20_000,
+                () -> false,
                 () -> false,
                 () -> false,
                 () -> false,

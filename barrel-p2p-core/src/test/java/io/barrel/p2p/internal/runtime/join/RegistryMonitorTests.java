@@ -12,9 +12,11 @@ import io.barrel.p2p.internal.io.discovery.NodeRegistry.Owner;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.RegistryDoubt;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -48,8 +50,8 @@ class RegistryMonitorTests {
     private final List<Contact> dialled = new ArrayList<>();
     private @Nullable MemberStatus status;
     private NodeInput.RegistryRead facts = NodeInput.RegistryRead.NOTHING;
-    private final RegistryMonitor monitor =
-            new RegistryMonitor(registry, loop, loop, new OnePeer(), dialled::add, read -> facts = read);
+    private final RegistryMonitor monitor = new RegistryMonitor(
+            registry, loop, loop, new OnePeer(), (contact, answered) -> dialled.add(contact), read -> facts = read);
 
     @Test
     void nodeAtRestReadsEveryTenSecondsAndRenewsWithinTwoMinutes() {
@@ -165,7 +167,8 @@ class RegistryMonitorTests {
         pass(25);
 
         assertThat(isRefusalIgnored()).isTrue();
-        assertThat(facts.excluded()).isFalse();
+        monitor.review();
+        assertThat(facts.doubt()).isNotEqualTo(RegistryDoubt.EXCLUDED);
     }
 
     @Test
@@ -192,12 +195,12 @@ class RegistryMonitorTests {
         registry.table.clear();
         pass(570);
 
-        assertThat(facts.excluded()).isTrue();
+        assertThat(facts.doubt()).isEqualTo(RegistryDoubt.EXCLUDED);
         assertThat(registry.updates).endsWith(Update.SUSPEND);
         assertThat(registry.findings).extracting(Finding::cause).containsExactly(Cause.OTHER_COOKIE);
 
         pass(60);
-        assertThat(facts.excluded()).isFalse();
+        assertThat(facts.doubt()).isNotEqualTo(RegistryDoubt.EXCLUDED);
         assertThat(registry.findings).isEmpty();
     }
 
@@ -229,6 +232,7 @@ class RegistryMonitorTests {
 
     private boolean isRefusalIgnored() {
         return monitor.onDialFailed(
+                new DialRequest(ADDRESS, PEER, 0, false, 3_000),
                 new DialFailure(DialFailure.Kind.AUTHENTICATION, AuthFailure.COOKIE_MISMATCH, "refused", PEER));
     }
 

@@ -58,6 +58,7 @@ class EvictionReplicaTests {
                 new SplittableRandom(1),
                 () -> 2,
                 false,
+                () -> false,
                 pauses);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);

@@ -37,6 +37,7 @@ class MillionTombstones {
                 new SplittableRandom(1),
                 () -> 2,
                 false,
+                () -> false,
                 new PauseDetector());
         MapsReplica maps = new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));

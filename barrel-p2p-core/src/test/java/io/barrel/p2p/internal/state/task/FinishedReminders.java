@@ -77,6 +77,7 @@ class FinishedReminders {
                     new SplittableRandom(id.hashCode()),
                     () -> 2,
                     false,
+                    () -> false,
                     new PauseDetector());
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
@@ -85,6 +86,7 @@ class FinishedReminders {
                     memory,
                     SyncPorts.MAX_TOMBSTONES,
                     20_000,
+                    () -> false,
                     () -> false,
                     () -> false,
                     () -> false,

@@ -78,6 +78,7 @@ public final class P2pAutoConfiguration {
             P2pConnectionDetails connectionDetails,
             ObjectProvider<AdmissionPolicy> policies,
             ProblemProperties problems,
+            ObjectProvider<HealthProperties> health,
             ObjectProvider<BarrelP2pCustomizer> customizers,
             Environment environment) {
         BarrelP2pConfig.Builder builder = NodeConfigMapper.of(properties)
@@ -91,6 +92,7 @@ public final class P2pAutoConfiguration {
         if (Threading.VIRTUAL.isActive(environment)) {
             builder.threads(new VirtualThreadTaskExecutor().getVirtualThreadFactory());
         }
+        health.ifAvailable(found -> BootstrapSettings.apply(found, builder));
         builder.admission(policies.orderedStream().toList());
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         BarrelP2pConfig config = builder.build();
@@ -203,6 +205,7 @@ public final class P2pAutoConfiguration {
     NodeReadiness p2pNodeReadiness(BarrelP2p node, Readiness application, ObjectProvider<HealthProperties> properties) {
         HealthProperties health =
                 properties.getIfAvailable(() -> new HealthProperties(0, HealthProperties.Isolated.UP));
+        BootstrapSettings.ignored(health).ifPresent(node.problems()::raise);
         return new NodeReadiness(
                 node, application, health.minimumPeers(), health.isolated() == HealthProperties.Isolated.UP);
     }

@@ -1,16 +1,17 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.node.JoinStatus;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Whether the cluster refuses this node, for the parts that write to its tables directly. Any thread. */
 public final class ClusterAdmission {
 
-    /** Longer than a search among silent contacts. */
-    private static final long TIMEOUT_SECONDS = 5;
+    /** Longer than a status is pending. Only a node that stops meanwhile uses it up. */
+    private static final long TIMEOUT_SECONDS = 45;
 
-    private final CountDownLatch decided = new CountDownLatch(1);
+    private volatile CountDownLatch decided = new CountDownLatch(1);
     private volatile boolean expected;
     private volatile boolean refused;
 
@@ -19,9 +20,14 @@ public final class ClusterAdmission {
         expected = answer;
     }
 
-    void decide(boolean refused) {
-        this.refused = refused;
-        decided.countDown();
+    /** Follows the status of the node. One thread at a time. */
+    void decide(JoinStatus status) {
+        if (!status.isPending()) {
+            refused = status == JoinStatus.REFUSED;
+            decided.countDown();
+        } else if (decided.getCount() == 0) {
+            decided = new CountDownLatch(1);
+        }
     }
 
     public boolean isRefused() {

@@ -59,6 +59,7 @@ public final class JdbcDiscovery implements NodeRegistry {
     private volatile boolean withdrawn;
     private volatile boolean suspended;
     private volatile boolean registered;
+    private volatile boolean attempted;
     private volatile Map<NodeId, Row> rows = Map.of();
 
     private volatile long cookieTag;
@@ -135,6 +136,7 @@ public final class JdbcDiscovery implements NodeRegistry {
     public void withdraw(NodeId node) throws IOException {
         Peer peer = self;
         withdrawn = true;
+        database.admission().expect(false);
         if (peer != null) {
             execute(() -> unregister(peer));
         }
@@ -234,6 +236,9 @@ public final class JdbcDiscovery implements NodeRegistry {
 
     @Override
     public Owner owner() {
+        if (!attempted) {
+            return Owner.UNREAD;
+        }
         if (recordedTag <= 0 || cookieTag == 0) {
             return Owner.UNKNOWN;
         }
@@ -266,9 +271,7 @@ public final class JdbcDiscovery implements NodeRegistry {
 
     @Override
     public void setStatus(JoinStatus status) {
-        if (status != JoinStatus.SEARCHING) {
-            database.admission().decide(status == JoinStatus.REFUSED);
-        }
+        database.admission().decide(status);
     }
 
     private void execute(Runnable statements) throws IOException {
@@ -288,6 +291,7 @@ public final class JdbcDiscovery implements NodeRegistry {
             failure = reason;
             throw new IOException(reason, e);
         } finally {
+            attempted = true;
             lock.unlock();
         }
     }

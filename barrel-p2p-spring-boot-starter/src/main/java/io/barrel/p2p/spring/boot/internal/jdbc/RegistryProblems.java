@@ -38,9 +38,11 @@ final class RegistryProblems {
                 ProblemCode.DATABASE_UNVERIFIED.error(
                         name,
                         "This node cannot join " + node
-                                + ": one of them cannot use its database, so they may have different ones.",
-                        "Restore that node's access to the database. If it is lost for good, start the new nodes with"
-                                + " barrel.p2p.jdbc.moved=true.");
+                                + ": one of them cannot use its database, so they may have different ones. If this"
+                                + " node can use the store, it serves from the tables after 30 s, and leaves the work without a lease or"
+                                + " exactlyOnce to that node. What that node could not store is lost if it stops.",
+                        "Finish the rollout, or restore that node's access to the database. To take over its data, start the new"
+                                + " nodes with barrel.p2p.jdbc.moved=true.");
             case OTHER_COOKIE ->
                 ProblemCode.DATABASE_SHARED.error(
                         name,

@@ -7,6 +7,8 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.spring.boot.internal.lifecycle.UnreadyReason.Kind;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +46,9 @@ public final class NodeReadiness {
 
     /** Whether the node has never been ready, and needs peers. An orchestrator stops its predecessor once it is. */
     private volatile boolean isNewcomer;
+
+    /** Whether the node has begun to serve although it may have no peer. */
+    private volatile boolean needsNoPeer;
 
     private volatile List<Kind> logged = List.of();
 
@@ -91,8 +97,12 @@ public final class NodeReadiness {
             node.store()
                     .problem()
                     .ifPresent(cause -> found.put(Kind.STORE_FAILING, String.valueOf(cause.getMessage())));
-            checkStart(info, found);
-            checkPeers(info, found);
+            Optional<BootstrapMonitor> bootstrap = node.bootstrap();
+            String obstacle = bootstrap.flatMap(BootstrapMonitor::obstacle).orElse(null);
+            needsNoPeer |= minimumPeers == 1 && node.joinStatus() == JoinStatus.UNVERIFIED;
+            boolean mayBeAlone = needsNoPeer || (bootstrap.isPresent() && obstacle == null);
+            checkStart(info, mayBeAlone, found);
+            checkPeers(info, mayBeAlone, obstacle, found);
         }
         if (found.isEmpty() && !application.isAccepting()) {
             found.put(
@@ -103,26 +113,34 @@ public final class NodeReadiness {
         }
         if (found.isEmpty()) {
             isNewcomer = false;
+            node.bootstrap().ifPresent(bootstrap -> {
+                needsNoPeer = true;
+                bootstrap.onReady();
+            });
         }
         return found.entrySet().stream()
                 .map(reason -> new UnreadyReason(reason.getKey(), reason.getValue()))
                 .toList();
     }
 
-    private void checkStart(NodeInfo info, Map<Kind, String> found) {
+    private void checkStart(NodeInfo info, boolean mayBeAlone, Map<Kind, String> found) {
         NodeInfo ready = whenReady;
         if (ready != null && info.attempts().refused() > 0) {
             // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
             return;
         }
-        if (node.joinStatus().isBlocked() || (info.attempts().refused() > 0 && isSearching(info))) {
+        if (node.joinStatus().isBlocked()
+                || (info.attempts().refused() > 0
+                        && isSearching(info)
+                        && !mayBeAlone
+                        && node.joinStatus() != JoinStatus.UNVERIFIED)) {
             found.put(Kind.REFUSED, refusal(info));
         }
         // A lone node has nobody to wait for.
         if (node.store().damaged().isPresent()
                 && info.state() != NodeState.ALONE
                 && info.departedPeers() == 0
-                && (info.state() != NodeState.JOINED || info.catchingUp())) {
+                && (info.state() == NodeState.JOINED ? info.catchingUp() : !mayBeAlone)) {
             found.put(Kind.STORE_DAMAGED, "The store was damaged, and no peer has sent the lost entries yet.");
         }
         SyncStatus sync = node.synchronization().status();
@@ -144,28 +162,35 @@ public final class NodeReadiness {
         }
     }
 
-    static String refusal(NodeInfo info) {
-        return "Authentication with the seed nodes fails, and serving without them would cause a split-brain: "
-                + info.attempts().reasons();
+    String refusal(NodeInfo info) {
+        String cause = node.joinStatus() == JoinStatus.AWAITING_DATABASE
+                ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables after 30 s: "
+                : "Authentication with the seed nodes fails, and serving without them would cause a split-brain: ";
+        return cause + info.attempts().reasons();
     }
 
-    private void checkPeers(NodeInfo info, Map<Kind, String> found) {
+    private void checkPeers(NodeInfo info, boolean mayBeAlone, @Nullable String obstacle, Map<Kind, String> found) {
         int peers = node.membership().views().active().size() + info.departedPeers();
         // Otherwise the rollout that introduces the library would wait for a second node, which waits for the rollout.
-        boolean isFirst = minimumPeers == 1 && info.attempts().first();
-        if (info.state() == NodeState.ISOLATED) {
-            if (!servesIsolated) {
-                found.put(Kind.ISOLATED, "All neighbours fell silent, and barrel.p2p.health.isolated is down.");
-            } else if (isNewcomer) {
-                found.put(Kind.ISOLATED, "All neighbours fell silent before the node was ready.");
-            }
-        } else if (info.state() == NodeState.LEFT) {
+        boolean isFirst = mayBeAlone || (minimumPeers == 1 && info.attempts().first());
+        if (info.state() == NodeState.LEFT) {
             found.put(Kind.LEFT, "The node has left its cluster.");
+        } else if (info.state() == NodeState.ISOLATED && !servesIsolated) {
+            found.put(Kind.ISOLATED, "All neighbours fell silent, and barrel.p2p.health.isolated is down.");
+        } else if (obstacle != null && !mayBeAlone) {
+            found.put(Kind.TOO_FEW_PEERS, obstacle);
+        } else if (info.state() == NodeState.ISOLATED) {
+            if (isNewcomer && !mayBeAlone) {
+                found.put(
+                        Kind.ISOLATED,
+                        "All neighbours fell silent before the node was ready. Restart it if they are gone for good.");
+            }
         } else if (!isFirst && (peers < minimumPeers || (minimumPeers > 0 && isSearching(info)))) {
+            String seeds = String.join(", ", info.attempts().reasons().keySet());
             found.put(
                     Kind.TOO_FEW_PEERS,
                     "The node has " + Problem.count(peers, "neighbour") + ", and barrel.p2p.health.minimum-peers is "
-                            + minimumPeers + ".");
+                            + minimumPeers + "." + (seeds.isEmpty() ? "" : " It waits for " + seeds + "."));
         }
     }
 
@@ -191,7 +216,9 @@ public final class NodeReadiness {
                         reason -> ProblemCode.TOO_FEW_PEERS.warning(
                                 null,
                                 "Health is OUT_OF_SERVICE. " + reason.detail(),
-                                "Start more nodes and check that UDP passes between them, or lower that minimum. With a minimum of 1, a single replica is ready if DNS lists only its own address."));
+                                node.bootstrap().isPresent()
+                                        ? "Repair or undo the rollout. If no instance serves, the wait ends after barrel.p2p.health.bootstrap-timeout, or sooner if you delete the instances that cannot start."
+                                        : "Start more nodes, delete those that crash or whose machine is gone, check that UDP passes between the others, or lower that minimum. With a minimum of 1, a node is ready if DNS lists only its own address; barrel.p2p.health.ready-dns-name also ends the wait when no other instance serves."));
     }
 
     static void log(Logger logger, List<UnreadyReason> reasons) {

@@ -155,13 +155,13 @@ public final class ReadinessGate implements DisposableBean {
 
     private Optional<String> obstacle(NodeInfo info) {
         if (node.joinStatus().isBlocked()) {
-            return Optional.of(NodeReadiness.refusal(info));
+            return Optional.of(readiness.refusal(info));
         }
         return database == null ? Optional.empty() : database.view().problem();
     }
 
     private JoinStatus awaitSearch() {
-        while (awaitRestart().isPresent() && node.joinStatus() == JoinStatus.SEARCHING) {
+        while (awaitRestart().isPresent() && node.joinStatus().isPending()) {
             step(ownerContext);
         }
         return node.joinStatus();
@@ -173,14 +173,14 @@ public final class ReadinessGate implements DisposableBean {
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
             JoinStatus status = node.joinStatus();
-            if (status != JoinStatus.SEARCHING && !status.isBlocked()) {
+            if (!status.isPending() && !status.isBlocked()) {
                 joinLog.atInfo().log("No seed node refuses this node: the application can accept traffic");
                 application.release();
                 return;
             }
             if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
                 sinceError = Duration.ZERO;
-                joinLog.atError().log("The application does not become ready: {}", NodeReadiness.refusal(info));
+                joinLog.atError().log("The application does not become ready: {}", readiness.refusal(info));
             }
             sinceError = sinceError.plus(STEP);
             LockSupport.parkNanos(STEP.toNanos());

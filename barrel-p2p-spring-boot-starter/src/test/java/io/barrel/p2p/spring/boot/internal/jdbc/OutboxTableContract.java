@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
@@ -198,7 +199,7 @@ abstract class OutboxTableContract {
     void refusedNodeGetsNoRows() {
         commit(table, 1);
 
-        database.admission().decide(true);
+        database.admission().decide(JoinStatus.REFUSED);
 
         assertThat(table.read(null)).isEmpty();
     }

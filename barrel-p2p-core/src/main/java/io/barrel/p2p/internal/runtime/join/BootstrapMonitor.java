@@ -1,0 +1,165 @@
+package io.barrel.p2p.internal.runtime.join;
+
+import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
+import io.barrel.p2p.internal.io.disk.ServedMarker;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks DNS which instances serve, for the {@link Bootstrap} of a node, until DNS lists this one as ready. Any thread. */
+public final class BootstrapMonitor {
+
+    private static final long POLL_MILLIS = 2_000;
+
+    /** A ready node is listed in this many answers, after its probe and the caches of DNS and the JVM. */
+    private static final int ANSWERS_UNTIL_LISTED = 60;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.JoinReport");
+
+    private final BootstrapConfig config;
+    private final Ports ports;
+    private final ServedMarker marker;
+    private final boolean hasServed;
+    private final AtomicBoolean ready = new AtomicBoolean();
+    private volatile Bootstrap bootstrap;
+
+    /** How many answers have lacked this node since it is ready. */
+    private volatile int unlisted;
+
+    /**
+     * What the monitor uses of its node.
+     *
+     * @param worker runs the look-ups, which block
+     * @param machine takes inputs, on the loop
+     */
+    public record Ports(
+            Loop loop,
+            Executor worker,
+            DiscoveryChain discovery,
+            Supplier<NodeInfo> info,
+            Roster roster,
+            Supplier<DurableStates> states,
+            Consumer<NodeInput> machine) {}
+
+    /** Reads the marker. A directory whose store was damaged counts as empty. */
+    public BootstrapMonitor(BootstrapConfig config, ServedMarker marker, boolean damaged, Ports ports) {
+        this.config = config;
+        this.ports = ports;
+        this.marker = marker;
+        this.hasServed = marker.exists() && !damaged;
+        this.bootstrap = Bootstrap.of(config);
+    }
+
+    /** Must precede the first link. */
+    public void start() {
+        ports.loop().execute(() -> {
+            publish();
+            poll();
+        });
+    }
+
+    /** Why the node is not ready, and what ends that; empty if it needs no further peer. */
+    public Optional<String> obstacle() {
+        return ready.get() ? Optional.empty() : bootstrap.obstacle(node());
+    }
+
+    /** The node is ready. The first call blocks on the disk. */
+    public void onReady() {
+        if (!ready.getAndSet(true)) {
+            Bootstrap.Node node = node();
+            if (!bootstrap.needsNoWait(node) && bootstrap.listing().isIdle()) {
+                log.atWarn().log("No other instance serves, so this node starts the cluster. {}", bootstrap.loss(node));
+            }
+            marker.write();
+            Tasks.executeOrDrop(ports.loop(), this::publish);
+        }
+    }
+
+    /** A name that is wrong looks like one without ready instances, until this node should be among them. */
+    public Stream<Problem> problems() {
+        return unlisted < ANSWERS_UNTIL_LISTED
+                ? Stream.empty()
+                : Stream.of(ProblemCode.READY_NAME_WRONG.error(
+                        null,
+                        "This node is ready, but " + config.readyName()
+                                + " has never listed it. A new node that cannot reach"
+                                + " it would start a cluster of its own, and the rollout would lose data.",
+                        "Set barrel.p2p.health.ready-dns-name to a headless service that has the selector of the peers'"
+                                + " service. If it is right, check why the pod is not ready."));
+    }
+
+    private Bootstrap.Node node() {
+        NodeInfo info = ports.info().get();
+        DurableStates states = ports.states().get();
+        Set<String> members = ports.roster().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE)
+                .map(member -> member.address().host())
+                .collect(Collectors.toSet());
+        return new Bootstrap.Node(
+                hasServed,
+                states.maps().hasServedCopy() && states.reminders().hasServedCopy(),
+                info.state() == NodeState.JOINED || info.departedPeers() > 0,
+                members,
+                info.attempts().first(),
+                info.attempts().refused() > 0);
+    }
+
+    private void publish() {
+        ports.machine()
+                .accept(
+                        ready.get()
+                                ? NodeInput.Bootstrapping.OVER
+                                : new NodeInput.Bootstrapping(true, bootstrap.outlastsRefusals(node())));
+    }
+
+    private void poll() {
+        if (!Tasks.executeOrDrop(ports.worker(), this::lookUp)) {
+            ports.loop().schedule(this::poll, POLL_MILLIS);
+        }
+    }
+
+    /** On the worker. The peers' name comes last, so that it vouches for the absence of the other. */
+    private void lookUp() {
+        Set<String> self =
+                config.resolver().apply(ports.info().get().self().address().host());
+        Set<String> serving = new HashSet<>(config.resolver().apply(config.readyName()));
+        Set<String> peers = new HashSet<>();
+        ports.discovery()
+                .dnsContacts()
+                .forEach(contact ->
+                        peers.addAll(config.resolver().apply(contact.address().host())));
+        boolean listedAsReady = serving.removeAll(self);
+        Bootstrap.Listing listing = new Bootstrap.Listing(peers.removeAll(self), peers, serving);
+        Tasks.executeOrDrop(ports.loop(), () -> onListed(listing, listedAsReady));
+    }
+
+    private void onListed(Bootstrap.Listing listing, boolean listedAsReady) {
+        bootstrap = bootstrap.after(listing, ports.loop().now());
+        publish();
+        if (ready.get() && listedAsReady) {
+            unlisted = 0;
+            return;
+        }
+        int before = unlisted;
+        unlisted = ready.get() && listing.listsSelf() ? before + 1 : before;
+        ports.loop().schedule(this::poll, POLL_MILLIS);
+    }
+}

@@ -1,0 +1,47 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
+import io.barrel.p2p.spring.boot.actuate.HealthProperties;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Passes {@code barrel.p2p.health.ready-dns-name} on to the node. */
+final class BootstrapSettings {
+
+    private BootstrapSettings() {}
+
+    static void apply(HealthProperties health, BarrelP2pConfig.Builder node) {
+        String name = name(health);
+        if (!name.matches("[\\w.-]*")) {
+            throw new InvalidConfigurationException(
+                    "health.ready-dns-name", name, "must be a host name without a port");
+        }
+        if (health.bootstrapTimeout().compareTo(Duration.ofSeconds(1)) < 0) {
+            throw new InvalidConfigurationException(
+                    "health.bootstrap-timeout", health.bootstrapTimeout(), "must be at least 1s");
+        }
+        if (!name.isEmpty() && health.minimumPeers() == 1) {
+            node.with(new BootstrapConfig(name, health.bootstrapTimeout()));
+        }
+    }
+
+    /** The problem of a name that has no effect. */
+    static Optional<Problem> ignored(HealthProperties health) {
+        return name(health).isEmpty() || health.minimumPeers() == 1
+                ? Optional.empty()
+                : Optional.of(ProblemCode.CONFIGURATION_IGNORED.warning(
+                        "barrel.p2p.health.ready-dns-name",
+                        "barrel.p2p.health.ready-dns-name has no effect, because barrel.p2p.health.minimum-peers is "
+                                + health.minimumPeers() + ".",
+                        "Set that minimum to 1, or remove the name."));
+    }
+
+    private static String name(HealthProperties health) {
+        return Objects.requireNonNullElse(health.readyDnsName(), "").strip();
+    }
+}
