@@ -54,6 +54,7 @@ public enum ProblemCode {
 
     // The database
     DATABASE_FAILING("database"),
+    DATABASE_KEY_MISSING("database"),
     DATABASE_ROUTING("database"),
     DATABASE_DIVERGED("database"),
     DATABASE_COPIED("database"),

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcLeaseArbiter;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
@@ -26,6 +27,7 @@ final class DatabaseChecks implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
+        check(Database.class, database -> database.keys().problems());
         check(JdbcDiscovery.class, discovery -> discovery.problems().stream());
         check(
                 JdbcDiscovery.class,

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /** Creates or checks the tables of the enabled parts: after the application's migrations and before the node starts. */
-final class JdbcSchemaInitializer implements SmartInitializingSingleton {
+final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoCloseable {
 
     private final Database database;
     private final JdbcProperties properties;
@@ -35,7 +35,13 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton {
                 schema.create(table);
             }
             schema.require(table, "jdbc." + part + ".enabled");
+            database.keys().watch(database.key(table));
         });
+    }
+
+    @Override
+    public void close() {
+        database.keys().close();
     }
 
     /** The tables in use, each with the name of its part. */

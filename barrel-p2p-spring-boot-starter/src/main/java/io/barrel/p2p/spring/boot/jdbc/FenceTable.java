@@ -4,10 +4,13 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.StaleFenceException;
 import io.barrel.p2p.spring.boot.internal.jdbc.Dialect;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.internal.jdbc.TableKey;
 import io.barrel.p2p.wire.NodeId;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -16,6 +19,7 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -113,8 +117,17 @@ final class FenceTable {
     }
 
     private boolean isMySql() {
-        return Boolean.TRUE.equals(jdbc.execute((ConnectionCallback<Boolean>)
-                connection -> Dialect.MYSQL.isOf(connection.getMetaData().getDatabaseProductName())));
+        return dialect().equals(Optional.of(Dialect.MYSQL));
+    }
+
+    private void requireKey() {
+        dialect().ifPresent(dialect -> TableKey.ofFence(table).require(jdbc, dialect));
+    }
+
+    /** Empty for the other databases, whose keys are not checked. */
+    private Optional<Dialect> dialect() {
+        return jdbc.execute(
+                (Connection connection) -> Dialect.find(connection.getMetaData().getDatabaseProductName()));
     }
 
     /** Locks and reads the row of a name, in standard SQL. If there is none, inserts it with this fence. */
@@ -146,11 +159,19 @@ final class FenceTable {
         }
     }
 
+    /**
+     * Reads the only row of a name. In MySQL, this is what notices a missing key: each upsert then adds a row, and the
+     * locking read waits for those of other transactions.
+     */
     private Row read(String name, String clause) {
-        return jdbc.queryForObject(
+        List<Row> rows = jdbc.query(
                 "select name, term, holder from " + table + " where name = ?" + clause,
                 (row, number) -> new Row(row.getString(1), new Fence(row.getLong(2), NodeId.of(row.getString(3)))),
                 name);
+        if (rows.size() > 1) {
+            requireKey();
+        }
+        return DataAccessUtils.requiredSingleResult(rows);
     }
 
     private void insert(String name, Fence fence, String clause) {
@@ -166,6 +187,7 @@ final class FenceTable {
      * committed.
      */
     private boolean tryInsert(String name, Fence fence) {
+        requireKey();
         return Boolean.TRUE.equals(jdbc.execute((ConnectionCallback<Boolean>) connection -> {
             // In some databases a transaction can only continue after a failed statement if it rolls back to a
             // savepoint.

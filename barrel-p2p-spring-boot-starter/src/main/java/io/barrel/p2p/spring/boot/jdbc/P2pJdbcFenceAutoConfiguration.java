@@ -1,13 +1,16 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.internal.jdbc.TableKey;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -50,7 +53,8 @@ public final class P2pJdbcFenceAutoConfiguration {
             DataSource dataSource,
             PlatformTransactionManager transactions,
             JdbcFenceProperties properties,
-            Environment environment) {
+            Environment environment,
+            ObjectProvider<Database> databases) {
         String prefix = environment.getProperty("barrel.p2p.jdbc.table-prefix", "");
         boolean named =
                 !environment.getProperty("barrel.p2p.jdbc-fence.table", "").isBlank();
@@ -60,6 +64,9 @@ public final class P2pJdbcFenceAutoConfiguration {
         if (when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && Schema.isEmbedded(dataSource))) {
             fence.createTable();
         }
+        databases.stream()
+                .filter(database -> database.dataSource().equals(dataSource))
+                .forEach(database -> database.keys().watch(TableKey.ofFence(table)));
         return fence;
     }
 

@@ -1,10 +1,15 @@
 package io.barrel.p2p.spring.boot.problems;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import io.barrel.p2p.spring.boot.internal.jdbc.TableKeys;
+import io.barrel.p2p.spring.boot.jdbc.JdbcFence;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +43,39 @@ class DatabaseProblemTests extends ProblemRows {
 
         assertThat(begins("error", "store")).contains("Connection refused");
         endsAfter("the database", () -> a.databaseReachable = true);
+    }
+
+    @Row(ProblemCode.DATABASE_KEY_MISSING)
+    void leaseTableHasLostItsKey() {
+        absentOn(a.start());
+
+        database.jdbc().execute("alter table p2p_lease drop primary key");
+        a.start();
+
+        begins("error", "p2p_lease");
+        addKey("alter table p2p_lease add primary key (cluster_name, lease_name, scope_name)");
+    }
+
+    @Row(ProblemCode.DATABASE_KEY_MISSING)
+    void fenceTableHasNoKeyAndNeitherHasThatOfAPartThatIsOff() {
+        a.start();
+        database.jdbc().execute("alter table p2p_run drop primary key");
+        absentOn(a.start("barrel.p2p.jdbc.exactly-once.enabled=false"));
+
+        database.jdbc().execute("create table p2p_fence (name varchar(200) not null, term bigint, holder varchar)");
+        a.bean(JdbcFence.class);
+
+        begins("error", "p2p_fence");
+        addKey("alter table p2p_fence add primary key (name)");
+    }
+
+    /** The keys are checked in real time. */
+    private void addKey(String statement) {
+        endsAfter(statement, () -> {
+            database.jdbc().execute(statement);
+            TableKeys keys = a.bean(Database.class).keys();
+            await().atMost(AWAIT_TIMEOUT).until(() -> keys.problems().findAny().isEmpty());
+        });
     }
 
     @Row(ProblemCode.DATABASE_ROUTING)

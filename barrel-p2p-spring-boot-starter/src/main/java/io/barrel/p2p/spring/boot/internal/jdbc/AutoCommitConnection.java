@@ -71,6 +71,7 @@ public final class AutoCommitConnection implements AutoCloseable {
             close();
             throw new CannotGetJdbcConnectionException("Failed to set up a JDBC connection", e);
         } catch (DataAccessException e) {
+            database.keys().onFailure();
             // A pool would hand out its connections to a demoted primary for the rest of their lifetime.
             if (Dialect.isReadOnly(e) && database.mayEvict()) {
                 abort(current.connection());

@@ -33,6 +33,7 @@ public final class Database {
 
     private long evictedAt = System.nanoTime() - EVICTION_NANOS;
     private final ClusterAdmission admission = new ClusterAdmission();
+    private final TableKeys keys = new TableKeys(this);
     private final DataSource dataSource;
     private final Supplier<? extends @Nullable Object> transactionManager;
     private final String tablePrefix;
@@ -81,6 +82,39 @@ public final class Database {
     /** Whether this node may write to the tables. */
     public ClusterAdmission admission() {
         return admission;
+    }
+
+    /** Knows which tables lack their keys. */
+    public TableKeys keys() {
+        return keys;
+    }
+
+    /** The key of a table, which is named with the default prefix. */
+    public TableKey key(String table) {
+        String name = sql(table);
+        return switch (table) {
+            case "p2p_node" -> new TableKey(name, "cluster_name, node_name", "renewed_at");
+            case "p2p_entry" -> new TableKey(name, "cluster_name, replica, bucket, entry_key", "entry_version");
+            case "p2p_outbox" -> new TableKey(name, "id", "entry_version");
+            case "p2p_run" -> new TableKey(name, "cluster_name, run_key", "occurrence <> 'unfinished'");
+            case "p2p_lease" -> new TableKey(name, "cluster_name, lease_name, scope_name", "term");
+            default -> throw new IllegalArgumentException("Unknown table " + table);
+        };
+    }
+
+    /**
+     * In PostgreSQL, makes an insert fail while its table lacks the key. Unlike {@code on conflict} in the insert
+     * itself, this leaves a duplicate a duplicate at each isolation level, and not a serialization failure.
+     */
+    String guarded(String table, String insert) {
+        return dialect() == Dialect.POSTGRESQL ? "with guard as (" + key(table).emptyInsert() + ") " + insert : insert;
+    }
+
+    /** In MySQL, throws if the table lacks its key. PostgreSQL's upsert names the key, and H2's finds the row without it. */
+    void requireKeyForUpsert(JdbcTemplate jdbc, String table) {
+        if (dialect() == Dialect.MYSQL) {
+            key(table).require(jdbc, Dialect.MYSQL);
+        }
     }
 
     /** The bean with the qualifier {@code P2pTransactionManager}; null if there is none. */

@@ -4,6 +4,7 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
@@ -27,17 +28,19 @@ public enum Dialect {
 
     /** The dialect of the product that a driver reports. */
     static Dialect of(String product) {
-        return Stream.of(values())
-                .filter(dialect -> dialect.isOf(product))
-                .findFirst()
+        return find(product)
                 .orElseThrow(() -> new InvalidConfigurationException(
                         "jdbc.enabled",
                         true,
                         "needs PostgreSQL, MySQL, MariaDB or H2, but the DataSource is one of " + product));
     }
 
-    /** Whether this is the dialect of the product that a driver reports. */
-    public boolean isOf(String product) {
+    /** The same; empty if the product is not supported. */
+    public static Optional<Dialect> find(String product) {
+        return Stream.of(values()).filter(dialect -> dialect.isOf(product)).findFirst();
+    }
+
+    private boolean isOf(String product) {
         return name().equalsIgnoreCase(product) || (this == MYSQL && product.equals("MariaDB"));
     }
 

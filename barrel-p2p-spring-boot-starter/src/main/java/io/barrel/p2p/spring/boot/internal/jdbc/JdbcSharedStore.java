@@ -81,6 +81,9 @@ public final class JdbcSharedStore implements SharedStore {
     /** A statement that has waited longer than this has met a lock timeout, and is not made again here. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** How long writes rely on a check of the key. One for each write would double their round trips. */
+    private static final long KEY_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** The state of the row that {@link #confirm} inserts and deletes. */
     private static final String BARRIER = Gossip.RESERVED_PREFIX + "barrier";
 
@@ -91,6 +94,8 @@ public final class JdbcSharedStore implements SharedStore {
 
     /** Whether a write has failed, and may be visible although no standby has it. */
     private boolean unconfirmed;
+
+    private long keyCheckedAt = System.nanoTime() - KEY_CHECK_NANOS;
 
     /** Creates a store without a connection. */
     public JdbcSharedStore(Database database) {
@@ -250,6 +255,10 @@ public final class JdbcSharedStore implements SharedStore {
     private void update(String sql, List<Object> arguments) {
         call(jdbc -> {
             long begun = System.nanoTime();
+            if (begun - keyCheckedAt >= KEY_CHECK_NANOS) {
+                database.requireKeyForUpsert(jdbc, "p2p_entry");
+                keyCheckedAt = begun;
+            }
             for (int attempt = 1; ; attempt++) {
                 try {
                     return jdbc.update(database.sql(sql), arguments.toArray());

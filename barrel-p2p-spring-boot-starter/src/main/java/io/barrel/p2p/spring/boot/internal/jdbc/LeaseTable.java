@@ -18,9 +18,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
  *
  * <p>A lease has a row for each scope that has used it. While a rolling update turns a scope on, two rows stand for one
  * lease. So a node first takes its own row and then reads the others, and of two that do so at once at least one sees
- * the other and backs out.
+ * the other and backs out. The same holds for duplicate rows, which a table may have while it lacks its key.
  */
 final class LeaseTable {
+
+    private static final String TABLE = "p2p_lease";
 
     /** Locks have no fencing token and arbitrary names, so their rows may go. Other rows stay for their terms. */
     private static final String LOCK = "lock:";
@@ -37,7 +39,7 @@ final class LeaseTable {
     /** Null unless the latest pruning has failed. */
     volatile @Nullable Problem pruningProblem;
 
-    private record Row(Scope scope, long term, boolean held) {}
+    private record Row(Scope scope, String holder, long term, boolean held) {}
 
     LeaseTable(Database database) {
         this.database = database;
@@ -60,7 +62,7 @@ final class LeaseTable {
         if (!taken && ((exists && !isLock) || !insert(jdbc, request, term))) {
             return OptionalLong.empty();
         }
-        if (rows(jdbc, request).stream().anyMatch(row -> !isOwn(row, request) && (row.held() || row.term() >= term))) {
+        if (rows(jdbc, request).stream().anyMatch(row -> isRival(row, request) && (row.held() || row.term() >= term))) {
             release(jdbc, request);
             return OptionalLong.empty();
         }
@@ -82,7 +84,7 @@ final class LeaseTable {
             pruningProblem = null;
         } catch (DataAccessException e) {
             pruningProblem = ProblemCode.DATABASE_FAILING.warning(
-                    "p2p_lease",
+                    TABLE,
                     "The rows of free locks cannot be deleted: " + e.getMostSpecificCause(),
                     "Grant DELETE on that table. The node retries after " + PRUNE_EVERY + " new lock names.");
         }
@@ -92,15 +94,20 @@ final class LeaseTable {
         return row.scope().name().equals(request.scope().name());
     }
 
+    private static boolean isRival(Row row, LeaseRequest request) {
+        return !isOwn(row, request) || !row.holder().equals(request.holder());
+    }
+
     private List<Row> rows(JdbcTemplate jdbc, LeaseRequest request) {
         return jdbc
                 .query(
                         sql(
-                                "select application, scope_name, term, expires_at - :now from p2p_lease where cluster_name = ? and lease_name = ?"),
+                                "select application, scope_name, holder, term, expires_at - :now from p2p_lease where cluster_name = ? and lease_name = ?"),
                         (row, index) -> new Row(
                                 Scope.of(orNull(row.getString(1)), orNull(row.getString(2))),
-                                row.getLong(3),
-                                row.getLong(4) > 0),
+                                row.getString(3),
+                                row.getLong(4),
+                                row.getLong(5) > 0),
                         database.cluster(),
                         request.name())
                 .stream()
@@ -113,11 +120,14 @@ final class LeaseTable {
     }
 
     private boolean insert(JdbcTemplate jdbc, LeaseRequest request, long term) {
+        if (database.dialect() != Dialect.POSTGRESQL) {
+            database.key(TABLE).require(jdbc, database.dialect());
+        }
         try {
             jdbc.update(
-                    sql("""
+                    database.guarded(TABLE, sql("""
                     insert into p2p_lease (cluster_name, lease_name, scope_name, application, holder, term, renewals, expires_at)
-                    values (?, ?, ?, ?, ?, ?, 0, :now + ?)"""),
+                    values (?, ?, ?, ?, ?, ?, 0, :now + ?)""")),
                     database.cluster(),
                     request.name(),
                     request.scope().name().orElse(""),
@@ -145,16 +155,22 @@ final class LeaseTable {
                 request.name(),
                 request.scope().name().orElse(""),
                 term);
-        return rows == 1;
+        return rows > 0;
     }
 
     /** As {@link LeaseArbiter#renew}. Counting renewals changes the row each time, as MySQL's useAffectedRows needs. */
     boolean renew(JdbcTemplate jdbc, LeaseRequest request) {
+        // Of two holders of duplicate rows, neither may go on while the row of the other is valid.
+        if (database.keys().isMissing(database.key(TABLE))
+                && rows(jdbc, request).stream()
+                        .anyMatch(row -> isOwn(row, request) && isRival(row, request) && row.held())) {
+            return false;
+        }
         int rows = jdbc.update(
                 sql("""
                 update p2p_lease set renewals = renewals + 1, expires_at = :now + ?
                 where cluster_name = ? and lease_name = ? and holder = ? and expires_at > :now"""), request.duration().toMillis(), database.cluster(), request.name(), request.holder());
-        return rows == 1;
+        return rows > 0;
     }
 
     /** As {@link LeaseArbiter#release}. The row stays, for its term. */

@@ -53,8 +53,9 @@ final class NodeTable {
                     values (?, ?, ?, ?, %1$s)
                     on duplicate key update address = values(address), created_at = values(created_at), renewed_at = values(renewed_at)""";
         };
-        update(
-                sql.formatted(database.dialect().now()),
+        insert(
+                "p2p_node",
+                database.sql(sql.formatted(database.dialect().now())),
                 database.cluster(),
                 node.node().value(),
                 node.address().toString(),
@@ -103,9 +104,12 @@ final class NodeTable {
                         database.cluster())
                 == 0) {
             try {
-                update(
+                String sql = database.sql(
                         "insert into p2p_entry (cluster_name, replica, bucket, entry_key, entry_version, written_at, bytes,"
-                                + " checksum, set_aside) values (?, 'cookie', 0, ?, ?, 0, 0, ?, false)",
+                                + " checksum, set_aside) values (?, 'cookie', 0, ?, ?, 0, 0, ?, false)");
+                insert(
+                        "p2p_entry",
+                        database.guarded("p2p_entry", sql),
                         database.cluster(),
                         new byte[1],
                         new byte[1],
@@ -132,6 +136,13 @@ final class NodeTable {
                         + database.dialect().now() + " - ?",
                 database.cluster(),
                 NodeRegistry.EXPIRY.toMillis());
+    }
+
+    private void insert(String table, String sql, Object... arguments) {
+        call(jdbc -> {
+            database.requireKeyForUpsert(jdbc, table);
+            return jdbc.update(sql, arguments);
+        });
     }
 
     private int update(String sql, Object... arguments) {

@@ -105,8 +105,11 @@ public final class RunRecords implements MeterBinder {
             mayUpdate = true;
         }
         String topic = occurrence.topic();
-        return new Entry(
-                topic == null ? RunKey.ofJob(scopeOf(occurrence), occurrence) : RunKey.ofReminder(topic, occurrence));
+        if (topic == null) {
+            return new Entry(RunKey.ofJob(scopeOf(occurrence), occurrence));
+        }
+        table.requireKey();
+        return new Entry(RunKey.ofReminder(topic, occurrence));
     }
 
     /**

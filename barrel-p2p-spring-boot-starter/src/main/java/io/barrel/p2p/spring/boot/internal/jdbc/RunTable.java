@@ -20,6 +20,8 @@ final class RunTable {
      */
     private static final String UNFINISHED = "unfinished";
 
+    private static final String TABLE = "p2p_run";
+
     private final Database database;
     private final Duration retention;
     private final Duration lockWait;
@@ -34,6 +36,19 @@ final class RunTable {
         this.database = database;
         this.retention = retention;
         this.lockWait = lockWait;
+    }
+
+    /**
+     * Throws if the table lacks its key; in PostgreSQL, the insert does. Called outside the transaction, whose snapshot
+     * a query could fix too early.
+     */
+    void requireKey() {
+        if (database.dialect() != Dialect.POSTGRESQL) {
+            database.autoCommit(jdbc -> {
+                database.key(TABLE).require(jdbc, database.dialect());
+                return true;
+            });
+        }
     }
 
     /**
@@ -66,7 +81,14 @@ final class RunTable {
                 database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
                         + " values (?, ?, ?, ?, ?, " + database.dialect().now() + " + ?)");
         try {
-            jdbc.update(sql, database.cluster(), key.digest(), text, key.scope(), writer, retention.toMillis());
+            jdbc.update(
+                    database.guarded(TABLE, sql),
+                    database.cluster(),
+                    key.digest(),
+                    text,
+                    key.scope(),
+                    writer,
+                    retention.toMillis());
             return true;
         } catch (DuplicateKeyException e) {
             return false;
@@ -111,6 +133,7 @@ final class RunTable {
     /** Commits a row at once unless its key exists, and returns the scope of the row that was first. */
     String insertOrGetScope(RunKey key) {
         String sql = database.sql("select scope_name from p2p_run where cluster_name = ? and run_key = ?");
+        requireKey();
         return database.autoCommit(jdbc -> insert(jdbc, key, key.text(), 0)
                 ? key.scope()
                 : Objects.requireNonNull(jdbc.queryForObject(sql, String.class, database.cluster(), key.digest())));

@@ -15,6 +15,7 @@ const TITLES = {
     member_suspected: "Member suspected",
     store_failing: "Store fails",
     database_failing: "Database fails",
+    database_key_missing: "Table has no key",
     database_routing: "Routed to a tenant",
     entries_set_aside: "Entries were set aside",
     database_diverged: "Database was restored or replaced",
