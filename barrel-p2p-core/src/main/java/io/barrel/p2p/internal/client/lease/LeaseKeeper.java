@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.leader.LeaseRequest;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ public final class LeaseKeeper {
 
     /** The request that was granted, until it is released. */
     private final AtomicReference<@Nullable LeaseRequest> granted = new AtomicReference<>();
+
+    /** Whether a failure to acquire the lease was reported, and no grant has ended that problem. */
+    private final AtomicBoolean problemReported = new AtomicBoolean();
 
     private volatile @Nullable LeaseDeadline deadline;
     private volatile long term;
@@ -76,6 +80,10 @@ public final class LeaseKeeper {
         return !closed && until != null && until.remaining() > 0;
     }
 
+    String name() {
+        return name;
+    }
+
     /** The term with which the lease was granted; 0 before that. */
     public long term() {
         return term;
@@ -85,6 +93,9 @@ public final class LeaseKeeper {
     public void close() {
         closed = true;
         leases.onClosed(this);
+        if (problemReported.getAndSet(false)) {
+            leases.onGivenUp(node, name);
+        }
         LeaseRequest request = granted.getAndSet(null);
         if (request != null) {
             leases.release(node, request);
@@ -152,6 +163,7 @@ public final class LeaseKeeper {
         failingSince = Math.min(failingSince, sentAt);
         listener.onHeldByNonMember(false);
         leases.reportFailure(name, failure);
+        problemReported.set(true);
         if (node.now() - failingSince >= durationMillis / 3) {
             failingSince = NOT_FAILING;
             listener.onUnreachable();
@@ -192,6 +204,7 @@ public final class LeaseKeeper {
     private void onReady(LeaseDeadline until, @Nullable Throwable failure) {
         if (failure == null) {
             leases.onGranted(name);
+            problemReported.set(false);
             deadline = until;
             listener.onAcquired(term);
         } else {
@@ -245,6 +258,7 @@ public final class LeaseKeeper {
         }
         if (lastFailure != null) {
             leases.reportFailure(name, lastFailure);
+            leases.onGivenUp(node, name);
             listener.onUnreachable();
         }
         listener.onLost();

@@ -57,6 +57,9 @@ public final class Leases implements Capability {
     /** For each exclusive group, a node that takes part in it without a lease. */
     private final Map<String, NodeId> withoutLease = new ConcurrentHashMap<>();
 
+    /** The leases that this node stopped asking for while the arbiter was failing. */
+    private final Set<String> givenUp = ConcurrentHashMap.newKeySet();
+
     /** Distinguishes the holders of this object from those of other processes with the same node name. */
     private final String instance = UUID.randomUUID().toString();
 
@@ -169,6 +172,33 @@ public final class Leases implements Capability {
         keepers.remove(keeper);
     }
 
+    /** No grant will end the problem of that lease, so the next answer of the arbiter does. */
+    void onGivenUp(LeasePort node, String name) {
+        schedule(POLL_MILLIS, () -> {
+            if (givenUp.add(name) && givenUp.size() == 1) {
+                probe(node, name);
+            }
+        });
+    }
+
+    /** Renews a lease that was never granted, which changes nothing. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage handles each outcome
+    private void probe(LeasePort node, String name) {
+        arbiter.renew(newRequest(node, name)).whenComplete((renewed, failure) -> {
+            if (failure != null) {
+                schedule(POLL_MILLIS, () -> probe(node, name));
+            } else {
+                schedule(0, this::endProblemsOfGivenUp);
+            }
+        });
+    }
+
+    private void endProblemsOfGivenUp() {
+        keepers.forEach(keeper -> givenUp.remove(keeper.name()));
+        givenUp.forEach(name -> problems.clear(ProblemCode.LEASE_UNAVAILABLE, name));
+        givenUp.clear();
+    }
+
     /** Reports that this node has no lease because the arbiter has failed. */
     public void reportFailure(String name, Throwable failure) {
         Problem problem = ProblemCode.LEASE_UNAVAILABLE.warning(
@@ -266,6 +296,7 @@ public final class Leases implements Capability {
         List.copyOf(keepers).forEach(LeaseKeeper::close);
         arbiter.onStopped();
         reportedAt.clear();
+        givenUp.clear();
         withoutLease.clear();
         leaving = false;
     }

@@ -244,6 +244,24 @@ class LimitProblemTests extends ProblemRows {
         endsAfter("Check the database", () -> a.databaseReachable = true);
     }
 
+    @Row(ProblemCode.LEASE_UNAVAILABLE)
+    void leaderGivesWayWhileItCannotReachTheArbiter() {
+        VirtualDatabase database = cluster.newDatabase();
+        Instance a = cluster.add("a").database(database).start();
+        Instance b = cluster.add("b").database(database).start();
+        campaign(a, Guarantee.EXCLUSIVE);
+        absentOn(a);
+        campaign(b, Guarantee.EXCLUSIVE);
+        a.databaseReachable = false;
+        begins("warning", "election:rollup");
+        cluster.advance(Duration.ofMinutes(1));
+        endsAfter("Check the database", () -> {
+            a.databaseReachable = true;
+            cluster.advance(Duration.ofSeconds(10));
+            assertThat(a.metered(ProblemCode.LEASE_UNAVAILABLE)).isZero();
+        });
+    }
+
     @Row(ProblemCode.GUARANTEE_WEAKENED)
     void candidateTakesNoLease() {
         VirtualDatabase database = cluster.newDatabase();
