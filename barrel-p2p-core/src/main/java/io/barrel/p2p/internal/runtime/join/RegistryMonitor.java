@@ -348,8 +348,8 @@ public final class RegistryMonitor implements RegistryCheck {
                 onRefusal(node, report.address(), failure);
             }
         } else if (failure == AuthFailure.DATABASE_UNAVAILABLE && !report.incoming()) {
-            if (report.byPeer() && outsiders.size() < MAX_OUTSIDERS) {
-                // Its row may have expired by now.
+            // Its row may have expired by now. A node that cannot read the table lacks the rows of newcomers too.
+            if (report.byPeer() && registry.registration(node).written() && outsiders.size() < MAX_OUTSIDERS) {
                 evidence(node, report.address()).onUnverified(loop.now());
             }
         } else if (report.incoming()) {
