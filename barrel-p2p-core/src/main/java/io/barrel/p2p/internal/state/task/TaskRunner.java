@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.state.task;
 
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
@@ -267,9 +268,12 @@ public final class TaskRunner {
             return false;
         }
         ScheduleEntry entry = table.entry(task.name);
-        return entry == null
-                || entry.topic().equals(ScheduleCodec.JOBS)
-                || ports.roster().apply(entry.writer()) == null;
+        if (entry == null || entry.topic().equals(ScheduleCodec.JOBS)) {
+            return true;
+        }
+        // A former process of the same name, as in a StatefulSet, may have been linked with that member.
+        MemberLiveness writer = ports.roster().apply(entry.writer());
+        return writer == null || Long.compareUnsigned(entry.revision(), writer.incarnation()) < 0;
     }
 
     private boolean isCurrent() {
