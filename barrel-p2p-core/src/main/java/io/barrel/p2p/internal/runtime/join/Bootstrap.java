@@ -13,9 +13,8 @@ import java.util.TreeSet;
  * @param listing the latest answers of DNS
  * @param listedAt when they came
  * @param idleMillis for how long all answers have shown that no other instance serves
- * @param sawServing whether any has shown that one does
  */
-record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long idleMillis, boolean sawServing) {
+record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long idleMillis) {
 
     /** The wait of a node with data outlasts a cached answer. */
     private static final long SHORT_WAIT_MILLIS = JoinCoordinator.DNS_CACHE_MILLIS;
@@ -57,13 +56,12 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
 
     /** Before the first answer. */
     static Bootstrap of(BootstrapConfig config) {
-        return new Bootstrap(config, new Listing(false, Set.of(), Set.of()), 0, 0, false);
+        return new Bootstrap(config, new Listing(false, Set.of(), Set.of()), 0, 0);
     }
 
     Bootstrap after(Listing next, long now) {
         long idle = listing.isIdle() && next.isIdle() ? idleMillis + Math.min(now - listedAt, MAX_GAP_MILLIS) : 0;
-        return new Bootstrap(
-                config, next, now, idle, sawServing || !next.serving().isEmpty());
+        return new Bootstrap(config, next, now, idle);
     }
 
     /** Whether the node has the data of a member that has been ready, or all that DNS lists are its members. */
@@ -106,12 +104,12 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
     }
 
     /**
-     * A peer shortens the wait only if nobody has served meanwhile. Otherwise two new nodes that reach only each other
-     * would overtake an old one that restarts.
+     * A peer without data does not shorten the wait. Otherwise two new nodes that reach only each other would overtake
+     * an old one that restarts, or whose backoff has not ended.
      */
     private long waitMillis(Node node) {
         long timeout = config.timeout().toMillis();
-        boolean isShort = node.hasServed() || node.hasServedCopy() || (node.hasPeer() && !sawServing);
+        boolean isShort = node.hasServed() || node.hasServedCopy();
         return isShort ? Math.min(SHORT_WAIT_MILLIS, timeout) : timeout;
     }
 
