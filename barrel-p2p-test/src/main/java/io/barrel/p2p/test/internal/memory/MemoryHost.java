@@ -30,12 +30,13 @@ public final class MemoryHost implements TestHost {
     private final SplittableRandom random;
     private final Clock clock;
     private SimulatedProcess process;
-    private final MemoryStore store = new MemoryStore();
+    private final MemoryStore store;
     private Duration clockAhead = Duration.ZERO;
 
-    MemoryHost(MemoryNetwork network, PeerAddress address, SplittableRandom random) {
+    MemoryHost(MemoryNetwork network, PeerAddress address, MemoryStore store, SplittableRandom random) {
         this.network = network;
         this.address = address;
+        this.store = store;
         this.random = random;
         this.process = new SimulatedProcess(network.time());
         Clock shared = network.time().clock();

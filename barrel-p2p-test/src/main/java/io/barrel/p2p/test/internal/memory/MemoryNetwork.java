@@ -49,7 +49,12 @@ public final class MemoryNetwork {
 
     /** A host with that address. */
     public MemoryHost host(PeerAddress address) {
-        return new MemoryHost(this, address, random.split());
+        return host(address, new MemoryStore());
+    }
+
+    /** A host with that address and a disk, which another host may have used before. */
+    public MemoryHost host(PeerAddress address, MemoryStore disk) {
+        return new MemoryHost(this, address, disk, random.split());
     }
 
     /** Sets the share of packets that is lost, 0 to 1. */

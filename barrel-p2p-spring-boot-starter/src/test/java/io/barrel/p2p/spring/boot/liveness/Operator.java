@@ -1,0 +1,259 @@
+package io.barrel.p2p.spring.boot.liveness;
+
+import io.barrel.p2p.spring.boot.liveness.Template.Defect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** Lets incidents happen, makes only an ordinary repair, and knows how long the recovery may take. */
+final class Operator {
+
+    /** How long the replacement of one pod may take, with its wait for peers and the caches of DNS. */
+    private static final Duration PER_REPLICA = Duration.ofMinutes(3);
+
+    private final Cluster cluster;
+    private final Setup setup;
+    private final Kubelet kubelet;
+    private final Controller controller;
+    private final SplittableRandom random;
+
+    Operator(Cluster cluster, SplittableRandom random) {
+        this.cluster = cluster;
+        this.setup = cluster.setup;
+        this.kubelet = cluster.kubelet;
+        this.controller = cluster.controller;
+        this.random = random;
+    }
+
+    /** The first rollout, and some requests. */
+    void install() {
+        recover(Duration.ZERO);
+        for (int i = 0; i < 4; i++) {
+            cluster.application.request();
+            cluster.run(1);
+        }
+    }
+
+    /** Plays an incident in a healthy cluster, and returns the time from its repair until all pods were ready. */
+    Duration play(Incident incident) {
+        cluster.story.tell("--- " + incident);
+        return switch (incident) {
+            case CRASH_LOOP -> crashLoop();
+            case STUCK_UPDATE -> failedRollout(Defect.NO_IMAGE);
+            case DEAD_MACHINE -> deadMachine();
+            case ROTATED_PASSWORD -> rotatedPassword();
+            case BLOCKED_UDP ->
+                failedRollout(random.nextBoolean() ? Defect.UDP_BLOCKED : Defect.UDP_BLOCKED_TO_OLD_PODS);
+            case WRONG_COOKIE -> failedRollout(Defect.WRONG_COOKIE);
+            case FAILING_DNS -> failingDns();
+            case FAILING_REGISTRY -> failingRegistry();
+            case PAUSE -> pause();
+        };
+    }
+
+    private Duration crashLoop() {
+        int revision = controller.template().revision();
+        kubelet.crashing.add(revision);
+        controller.pods().forEach(kubelet::kill);
+        cluster.run(random.nextInt(5, 900));
+        int repair = random.nextInt(4);
+        boolean inPlace = repair < 2;
+        if (inPlace) {
+            cluster.story.tell("the operator corrects the setting for the existing pods");
+            kubelet.crashing.remove(revision);
+        } else if (!setup.isDurable()) {
+            giveUpAll();
+        }
+        if (repair > 0) {
+            controller.rollOut(Defect.NONE);
+        }
+        if (inPlace) {
+            return recover(Duration.ofMillis(Kubelet.MAX_BACKOFF_MILLIS));
+        }
+        return recover(setup.statefulSet() ? Duration.ZERO : Instance.EMPTY_WAIT);
+    }
+
+    private Duration deadMachine() {
+        Pod victim = any(controller.pods());
+        kubelet.killMachine(victim);
+        boolean onlyCopy = setup.replicas() == 1 && !setup.statefulSet();
+        if (onlyCopy && !setup.database()) {
+            giveUpAll();
+        }
+        cluster.run(random.nextInt(60));
+        kubelet.delete(victim);
+        // A StatefulSet replaces the pod only if it is deleted by force. Its address stays listed all the same.
+        victim.orphaned = true;
+        return recover(onlyCopy ? Instance.EMPTY_WAIT : Duration.ZERO);
+    }
+
+    private Duration failedRollout(Defect defect) {
+        Template good = controller.template();
+        controller.rollOut(defect);
+        boolean restarted = holdRollout(good, defect == Defect.NO_IMAGE, true);
+        Template bad = controller.template();
+        boolean undo = random.nextBoolean();
+        if (restarted && !undo && !setup.statefulSet()) {
+            // For another revision, a Deployment first deletes old pods that are not ready, whatever they hold.
+            cluster.await(
+                    PER_REPLICA,
+                    () -> controller.pods().stream()
+                            .filter(pod -> pod.template.equals(good) && !pod.ready)
+                            .findFirst()
+                            .map(pod -> "the old pod " + pod + " is not ready"));
+        }
+        if (undo) {
+            controller.undo(good);
+        } else {
+            controller.rollOut(Defect.NONE);
+        }
+        if (setup.statefulSet()
+                && controller.pods().stream().noneMatch(pod -> pod.template.equals(good) && pod.ready)) {
+            // While none serves, a pod with a volume may take over. The repair would then stop as the mistake did.
+            controller.pods().stream().filter(pod -> pod.template.equals(bad)).forEach(kubelet::delete);
+        }
+        return recover(Duration.ZERO);
+    }
+
+    private Duration failingDns() {
+        Template good = controller.template();
+        cluster.story.tell("DNS fails");
+        kubelet.dns.failing = true;
+        controller.rollOut(Defect.NONE);
+        // With a database, the new pods find their peers in the registry.
+        holdRollout(good, false, !setup.database());
+        cluster.story.tell("DNS works again");
+        kubelet.dns.failing = false;
+        cluster.onReady = instance -> {};
+        return recover(Duration.ZERO);
+    }
+
+    /** Leaves a rollout in its trouble, sometimes for longer than any wait. Returns whether an old pod restarted. */
+    private boolean holdRollout(Template good, boolean alwaysRestart, boolean mustStop) {
+        Template bad = controller.template();
+        if (mustStop) {
+            cluster.onReady = instance -> {
+                if (instance.pod.template.equals(bad)) {
+                    oldPodThatStops(good)
+                            .ifPresent(old -> cluster.story.violate(instance + " is ready without its peer " + old));
+                }
+            };
+        }
+        cluster.run(random.nextInt(8) == 0 ? random.nextInt(380, 450) : random.nextInt(10, 70));
+        List<Pod> old = controller.pods().stream()
+                .filter(pod -> pod.template.equals(good))
+                .toList();
+        if (old.isEmpty() || !(alwaysRestart || random.nextBoolean())) {
+            return false;
+        }
+        kubelet.kill(any(old));
+        cluster.run(random.nextInt(8) == 0 ? random.nextInt(380, 450) : random.nextInt(5, 90));
+        return true;
+    }
+
+    /**
+     * An old pod for which new ones must wait. An empty pod waits also while the old one restarts. One with a volume
+     * has served before, and waits only for a pod that DNS has had time to list as ready.
+     */
+    private Optional<Pod> oldPodThatStops(Template good) {
+        long listedSince = cluster.now() - kubelet.dns.staleMillis() - 15_000;
+        return controller.pods().stream()
+                .filter(pod -> pod.template.equals(good))
+                .filter(pod -> !setup.statefulSet() || (pod.ready && pod.readySince <= listedSince))
+                .findFirst();
+    }
+
+    private Duration failingRegistry() {
+        Database database = kubelet.database;
+        database.down = random.nextBoolean();
+        database.registryFailing = true;
+        cluster.story.tell(database.down ? "the database fails" : "the registry fails");
+        Template good = controller.template();
+        controller.rollOut(Defect.NONE);
+        holdRollout(good, false, false);
+        cluster.story.tell("the database works again");
+        Duration backoff = Duration.ofMillis(database.down ? Kubelet.MAX_BACKOFF_MILLIS : 0);
+        database.down = false;
+        database.registryFailing = false;
+        return recover(backoff);
+    }
+
+    private Duration rotatedPassword() {
+        cluster.story.tell("the password of the database changes");
+        kubelet.database.password++;
+        cluster.run(random.nextInt(30));
+        boolean oneStays = !setup.statefulSet() && random.nextInt(3) == 0;
+        if (oneStays) {
+            Pod stray = any(controller.pods());
+            cluster.story.tell(stray + " leaves its controller, and runs on");
+            stray.orphaned = true;
+        }
+        controller.rollOut(Defect.NONE);
+        Duration took = recover(Duration.ZERO);
+        if (oneStays) {
+            // Sometimes for so long that its registration expires.
+            cluster.run(random.nextInt(6) == 0 ? random.nextInt(600, 800) : random.nextInt(60));
+            controller.rollOut(Defect.NONE);
+            Duration again = recover(Duration.ZERO);
+            return Seed.longer(took, again);
+        }
+        return took;
+    }
+
+    private Duration pause() {
+        controller.rollOut(Defect.NONE);
+        cluster.run(random.nextInt(25));
+        List<Instance> running = kubelet.running().stream()
+                .filter(instance -> instance.pod.isManaged())
+                .toList();
+        if (running.isEmpty()) {
+            return recover(Duration.ZERO);
+        }
+        Pod pod = any(running).pod;
+        long pausedAt = cluster.now();
+        // Law 4: a node whose only peer is paused has to leave with its last changes, and must say so.
+        kubelet.onStopWithoutHandOver = () -> {
+            if (!setup.isDurable() && kubelet.running().stream().noneMatch(Instance::hasBeenSynchronized)) {
+                cluster.application.ledger.giveUp(change -> change.acknowledgedAt >= pausedAt);
+            }
+        };
+        kubelet.setPaused(pod, true);
+        int seconds = random.nextInt(2, 45);
+        cluster.after(seconds, () -> {
+            // The liveness probe fails three times, ten seconds apart.
+            if (seconds > 30 && !pod.isTerminating()) {
+                kubelet.kill(pod);
+            } else {
+                kubelet.setPaused(pod, false);
+            }
+        });
+        cluster.run(seconds);
+        Duration took = recover(Duration.ZERO);
+        kubelet.onStopWithoutHandOver = () -> {};
+        return took;
+    }
+
+    /** The one loss of the design: without volumes or a database, the data of pods that cannot start or are gone. */
+    private void giveUpAll() {
+        cluster.application.ledger.giveUp(change -> true);
+        int mark = cluster.story.logPosition();
+        // Law 5.
+        cluster.onReady = instance -> {
+            if (!cluster.story.hasWarning(mark, "are lost when they are replaced")) {
+                cluster.story.violate(instance + " gives up data, and does not say so");
+            }
+        };
+    }
+
+    private Duration recover(Duration wait) {
+        Duration took =
+                cluster.awaitRecovery(PER_REPLICA.multipliedBy(setup.replicas()).plus(wait));
+        cluster.onReady = instance -> {};
+        return took;
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

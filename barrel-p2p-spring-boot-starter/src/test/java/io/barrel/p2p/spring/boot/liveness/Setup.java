@@ -1,0 +1,28 @@
+package io.barrel.p2p.spring.boot.liveness;
+
+import java.util.SplittableRandom;
+
+/**
+ * How an application is deployed. Pods of a StatefulSet keep their names and volumes; those of a Deployment do not.
+ *
+ * @param maxSurge of a Deployment, whose {@code maxUnavailable} is 0
+ * @param serverCache how many seconds the DNS server keeps an answer
+ * @param jvmCache how many seconds a process keeps an answer
+ */
+record Setup(boolean statefulSet, int replicas, int maxSurge, boolean database, int serverCache, int jvmCache) {
+
+    static Setup draw(SplittableRandom random) {
+        return new Setup(
+                random.nextInt(3) == 0,
+                new int[] {1, 1, 2, 2, 3}[random.nextInt(5)],
+                random.nextInt(4) == 0 ? 2 : 1,
+                random.nextInt(5) < 2,
+                random.nextBoolean() ? 30 : 5,
+                random.nextBoolean() ? 30 : 5);
+    }
+
+    /** Whether data outlives the pods. */
+    boolean isDurable() {
+        return statefulSet || database;
+    }
+}
