@@ -172,6 +172,12 @@
                     <artifactId>barrel-p2p-browser-tests</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <!-- The pods of ControlPlaneIT get this driver. -->
+                <dependency>
+                    <groupId>org.postgresql</groupId>
+                    <artifactId>postgresql</artifactId>
+                    <scope>test</scope>
+                </dependency>
                 <!-- The classes of Kubernetes' objects, against which the manifests are read. -->
                 <dependency>
                     <groupId>io.fabric8</groupId>

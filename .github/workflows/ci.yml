@@ -79,6 +79,9 @@ jobs:
         if: env.PRE_RELEASE == 'true'
         run: |
           .ci/check-bundle
+          apt-get install -y --no-install-recommends jq openssl python3
+          micromamba create -q -y -p "$HOME/.cache/barrel-p2p/kubernetes" -c conda-forge kubernetes-server kubernetes-client etcd coredns
+          export PATH=$HOME/.cache/barrel-p2p/kubernetes/bin:$PATH
           MYSQLD=$HOME/.cache/barrel-p2p/mysql/bin/mysqld ./mvnw -B -ntp -Ppre-release verify
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -1,0 +1,18 @@
+# Usage: build-image.sh SAMPLE_JAR POSTGRESQL_DRIVER DIRECTORY
+# Fills the directory that the pods see as /srv/app. The archive of classes halves the processor time of a start.
+set -euo pipefail
+cp "$1" "$3/app.jar"
+cp "$2" "$3/postgresql.jar"
+cd "$3"
+"$JAVA_HOME/bin/java" -Djarmode=tools -jar app.jar extract --destination app
+rm app.jar
+echo "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp app/app.jar:postgresql.jar" > options
+"$JAVA_HOME/bin/java" @options -Xlog:disable -XX:ArchiveClassesAtExit=classes.jsa -Dspring.context.exit=onRefresh \
+    io.barrel.p2p.sample.SampleApplication --server.port=0
+rm -r sample-data
+echo "-XX:SharedArchiveFile=classes.jsa io.barrel.p2p.sample.SampleApplication" >> options
+
+# These files answer the probes of a pod without the starter.
+mkdir -p plain/actuator/health
+touch plain/actuator/health/{liveness,readiness}
+chmod -R a+rX .

@@ -1,0 +1,26 @@
+# kubectl apply -k deploy/kubernetes -n NAMESPACE. See docs/how-to/kubernetes.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+
+labels:
+  - pairs:
+      app.kubernetes.io/part-of: barrel-p2p
+    includeSelectors: false
+
+resources:
+  - peers.yaml
+  - web.yaml
+  - statefulset.yaml
+  - disruptionbudget.yaml
+  - networkpolicy.yaml
+
+# Create this file yourself: the cookie does not belong in a repository. The generated name changes with its content, so a new
+# cookie restarts all pods.
+secretGenerator:
+  - name: barrel-p2p-cookie
+    envs: [ cookie.env ]
+
+images:
+  - name: barrel-p2p-sample
+    newName: registry.example.org/barrel-p2p-sample
+    newTag: v1

@@ -1,0 +1,142 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: barrel-p2p
+  labels:
+    app.kubernetes.io/name: barrel-p2p
+spec:
+  serviceName: barrel-p2p-peers
+  replicas: 3
+  # Nodes can start in any order, and one that cannot start must not delay the others.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: barrel-p2p
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: barrel-p2p
+        # For the headless service. Not in the selector above, which cannot be changed once the workload exists.
+        barrel-p2p.example.org/node: "true"
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/path: /actuator/prometheus
+        prometheus.io/port: "8080"
+    spec:
+      automountServiceAccountToken: false
+      # Otherwise Kubernetes sets variables such as BARREL_P2P_SERVICE_PORT for the service barrel-p2p, which look like
+      # properties.
+      enableServiceLinks: false
+      # 5 s until load balancers no longer use the pod, then at most 10 s each to end jobs and leave the cluster, for open
+      # requests, for executors, and to hand maps and reminders over; the rest is reserve.
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        # The other policy makes every file readable for the group at each start, and a node refuses a private key that others
+        # can read.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: barrel-p2p
+      containers:
+        - name: node
+          image: barrel-p2p-sample
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            # The pod keeps its name and its volume, so the node keeps its name and its key. Only the address changes.
+            - name: BARREL_P2P_NODENAME
+              value: $(POD_NAME)@barrel-p2p
+            - name: BARREL_P2P_ADVERTISEADDRESS
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            - name: BARREL_P2P_CLUSTERNAME
+              value: kubernetes
+            - name: BARREL_P2P_DISCOVERY_BACKENDS
+              value: dns
+            - name: BARREL_P2P_DISCOVERY_DNS_NAMES
+              value: barrel-p2p-peers:9100
+            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
+              value: readinessState,p2p
+            # A new pod is not ready until it has joined, so an update stops at one that cannot. Only the first pod needs no
+            # peer: the one that DNS lists alone for 30 s.
+            - name: BARREL_P2P_HEALTH_MINIMUMPEERS
+              value: "1"
+            # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
+            # network partition, both sides then accept writes.
+            - name: BARREL_P2P_HEALTH_ISOLATED
+              value: up
+          envFrom:
+            - secretRef:
+                name: barrel-p2p-cookie
+          ports:
+            - name: p2p
+              containerPort: 9100
+              protocol: UDP
+            - name: http
+              containerPort: 8080
+          startupProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 2
+            failureThreshold: 60
+          # Without p2p: a restart does not repair a network partition.
+          livenessProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 3
+          readinessProbe:
+            httpGet:
+              path: /actuator/health/readiness
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 3
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          resources:
+            requests:
+              cpu: 250m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ ALL ]
+          volumeMounts:
+            - name: data
+              mountPath: /srv/data
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        # The native QUIC library is unpacked here and loaded from here.
+        - name: tmp
+          emptyDir:
+            sizeLimit: 64Mi
+  # The node's keys, its certificate and the keys it has pinned.
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ ReadWriteOnce ]
+        resources:
+          requests:
+            storage: 256Mi
