@@ -6,8 +6,8 @@ metadata:
     app.kubernetes.io/name: barrel-p2p
 spec:
   replicas: 3
-  # An old pod stops only when a new one is ready, and so has the maps and reminders. One new pod at a time: two that reach only
-  # each other would both become ready without them.
+  # An old pod stops only when a new one is ready, and so has the maps and reminders. Start one new pod at a time: while no
+  # old pod serves, two that reach only each other would become ready without them.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -20,7 +20,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: barrel-p2p
-        # For the headless service. Not in the selector above, which cannot be changed once the workload exists.
+        # For the headless services. Not in the selector above, which cannot be changed once the workload exists.
         barrel-p2p.example.org/node: "true"
       annotations:
         prometheus.io/scrape: "true"
@@ -71,10 +71,13 @@ spec:
               value: barrel-p2p-peers:9100
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,p2p
-            # A new pod is not ready until it has joined, so an update stops at one that cannot. Only the first pod needs no
-            # peer: the one that DNS lists alone for 30 s.
+            # A new pod is not ready until it has joined, so an update stops at one that cannot.
             - name: BARREL_P2P_HEALTH_MINIMUMPEERS
               value: "1"
+            # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
+            # like a service without ready pods, and can lose data.
+            - name: BARREL_P2P_HEALTH_READYDNSNAME
+              value: barrel-p2p-ready
             # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
             # network partition, both sides then accept writes.
             - name: BARREL_P2P_HEALTH_ISOLATED

@@ -9,6 +9,7 @@ labels:
 
 resources:
   - peers.yaml
+  - ready.yaml
   - web.yaml
   - statefulset.yaml
   - disruptionbudget.yaml

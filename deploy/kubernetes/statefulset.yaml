@@ -16,7 +16,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: barrel-p2p
-        # For the headless service. Not in the selector above, which cannot be changed once the workload exists.
+        # For the headless services. Not in the selector above, which cannot be changed once the workload exists.
         barrel-p2p.example.org/node: "true"
       annotations:
         prometheus.io/scrape: "true"
@@ -70,10 +70,13 @@ spec:
               value: barrel-p2p-peers:9100
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,p2p
-            # A new pod is not ready until it has joined, so an update stops at one that cannot. Only the first pod needs no
-            # peer: the one that DNS lists alone for 30 s.
+            # A new pod is not ready until it has joined, so an update stops at one that cannot.
             - name: BARREL_P2P_HEALTH_MINIMUMPEERS
               value: "1"
+            # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
+            # like a service without ready pods, and can lose data.
+            - name: BARREL_P2P_HEALTH_READYDNSNAME
+              value: barrel-p2p-ready
             # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
             # network partition, both sides then accept writes.
             - name: BARREL_P2P_HEALTH_ISOLATED

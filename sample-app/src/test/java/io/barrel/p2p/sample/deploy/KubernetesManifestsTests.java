@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -55,7 +56,8 @@ class KubernetesManifestsTests {
         }
         assertThat(manifests.objects())
                 .extracting(HasMetadata::getKind)
-                .containsExactlyInAnyOrder("Service", "Service", workload.kind, "PodDisruptionBudget", "NetworkPolicy");
+                .containsExactlyInAnyOrder(
+                        "Service", "Service", "Service", workload.kind, "PodDisruptionBudget", "NetworkPolicy");
         assertThat(manifests.objects())
                 .extracting(
                         object -> object.getKind() + "/" + object.getMetadata().getName())
@@ -102,7 +104,7 @@ class KubernetesManifestsTests {
 
     /** Pods from before the starter match the workload's selector, which is immutable. */
     @Test
-    void onlyTheHeadlessServiceLeavesOutPodsWithoutTheStarter() {
+    void onlyTheHeadlessServicesLeaveOutPodsWithoutTheStarter() {
         assertThat(manifests.selector()).containsOnlyKeys("app.kubernetes.io/name");
         assertThat(manifests.one(Service.class).getSpec().getSelector()).isEqualTo(manifests.selector());
         assertThat(peers().getSpec().getSelector())
@@ -149,6 +151,18 @@ class KubernetesManifestsTests {
                         "BARREL_P2P_DISCOVERY_DNS_NAMES",
                         peers.getMetadata().getName() + ":"
                                 + manifests.port("p2p").getContainerPort());
+    }
+
+    @Test
+    void podsAskASecondHeadlessServiceWhichOfTheirPeersAreReady() {
+        String name = manifests.environment("barrel-p2p-0", "10.0.0.7").get("BARREL_P2P_HEALTH_READYDNSNAME");
+        assertThat(name).isEqualTo("barrel-p2p-ready");
+        ServiceSpec ready = manifests.one(Service.class, "barrel-p2p-ready").getSpec();
+
+        assertThat(ready.getClusterIP()).isEqualTo("None");
+        assertThat(ready.getPublishNotReadyAddresses()).isNull();
+        assertThat(ready.getSelector()).isEqualTo(peers().getSpec().getSelector());
+        assertThat(ready.getPorts()).isEqualTo(peers().getSpec().getPorts());
     }
 
     @Test
