@@ -67,10 +67,10 @@ await_rollout() {
     note "$1 ended after $((SECONDS - began)) s"
 }
 
-# Kills the JVM of the only ready pod, as a lack of memory would.
-kill_ready_jvm() {
-    kill -KILL "$(cat "$(pods "$READY | .metadata.name").pid")" && await 60 ready_are 0 || fail "the JVM was not killed"
-    note "the JVM of the ready pod was killed"
+# Kills the JVM of each ready pod, as a lack of memory would.
+kill_ready_jvms() {
+    kill -KILL $(pods "$READY | .metadata.name + \".pid\"" | xargs cat) && await 60 ready_are 0 || fail "a JVM was not killed"
+    note "the JVM of each ready pod was killed"
 }
 
 # Cuts the power of the only pod's machine. The pod remains in the state Terminating, since no kubelet confirms its end.
@@ -152,7 +152,7 @@ rollout_stays_stopped_also_after_a_restart() {
     await 240 alive_are 2 || fail "the new pod does not start"
     rollout_stays_stopped "while the old pod served"
     check_writes "the stopped rollout"
-    kill_ready_jvm
+    kill_ready_jvms
     rollout_stays_stopped "after the old pod's JVM was killed"
 }
 

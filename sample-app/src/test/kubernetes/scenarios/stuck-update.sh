@@ -10,7 +10,7 @@ await 60 count_is 1 'select(.status.containerStatuses[0].state.waiting.reason ==
 # The caches of DNS expire, so that the old pod sees the address of the new one.
 sleep 35
 
-kill_ready_jvm
+kill_ready_jvms
 await 200 ready_are 1 || fail "the old pod does not serve again"
 check_writes "the restart"
 k rollout undo deployment/barrel-p2p &>> "$LOGS/kubectl.log"
