@@ -6,8 +6,7 @@ metadata:
     app.kubernetes.io/name: barrel-p2p
 spec:
   replicas: 3
-  # An old pod stops only when a new one is ready, and so has the maps and reminders. Start one new pod at a time: while no
-  # old pod serves, two that reach only each other would become ready without them.
+  # An old pod stops only when a new one is ready, and so has the maps and reminders.
   strategy:
     type: RollingUpdate
     rollingUpdate:
