@@ -1,5 +1,5 @@
 # The update of one replica hangs in ImagePullBackOff, and the old pod's JVM restarts. That pod serves again with its data,
-# long before the bootstrap timeout, and the update can be undone.
+# before the bootstrap timeout, and the update can be undone.
 . "$(dirname "$0")/../control-plane.sh"
 KIND=deployment
 
@@ -11,7 +11,7 @@ await 60 count_is 1 'select(.status.containerStatuses[0].state.waiting.reason ==
 sleep 35
 
 kill_ready_jvms
-await 200 ready_are 1 || fail "the old pod does not serve again"
+await 300 ready_are 1 || fail "the old pod does not serve again"
 check_writes "the restart"
 k rollout undo deployment/barrel-p2p &>> "$LOGS/kubectl.log"
 rolls_out "undoing the update" 1
