@@ -93,11 +93,14 @@ final class Operator {
         controller.rollOut(defect);
         boolean restarted = holdRollout(good, defect == Defect.NO_IMAGE, true);
         Template bad = controller.template();
+        // The old pod may have a long backoff from an earlier incident.
+        Duration backoff = Duration.ofMillis(
+                controller.pods().stream().mapToLong(pod -> pod.backoff).max().orElse(0));
         boolean undo = random.nextBoolean();
         if (restarted && !undo && !setup.statefulSet()) {
             // For another revision, a Deployment first deletes old pods that are not ready, whatever they hold.
             cluster.await(
-                    PER_REPLICA,
+                    PER_REPLICA.plus(backoff),
                     () -> controller.pods().stream()
                             .filter(pod -> pod.template.equals(good) && !pod.ready)
                             .findFirst()
@@ -113,7 +116,7 @@ final class Operator {
             // While none serves, a pod with a volume may take over. The repair would then stop as the mistake did.
             controller.pods().stream().filter(pod -> pod.template.equals(bad)).forEach(kubelet::delete);
         }
-        return recover(Duration.ZERO);
+        return recover(backoff);
     }
 
     private Duration failingDns() {
