@@ -202,6 +202,40 @@ class RegisteredStartTests {
     }
 
     @Test
+    void nodesServeFromTheTablesBesideMembersThatHaveLostTheirDatabase() {
+        TestNode[] serving = serving();
+        int last = cluster.index(serving[1]);
+        database.unreachable = node -> node <= last;
+
+        TestNode first = start(database, COOKIE);
+        awaitSynchronized(60, first);
+        TestNode second = start(database, COOKIE);
+        awaitSynchronized(5, second);
+
+        assertThat(content(second)).isEqualTo(STORED);
+        assertJobRunsOnceOn(serving);
+        assertThat(runs).extracting(Run::tick).doesNotHaveDuplicates();
+
+        Stream.of(serving).forEach(cluster::kill);
+        assertJobRunsOnceOn(first, second);
+    }
+
+    @Test
+    void nodeWithAnotherCookieWritesNoRowWhileTheClusterIsSlowToAnswer() {
+        TestNode[] serving = serving();
+        long rows = database.rows();
+        Stream.of(serving).forEach(cluster.nodes::pause);
+
+        TestNode other = start(database, OTHER_COOKIE);
+        CompletionStage<?> early = map(other).put("early", "1");
+        cluster.nodes.advance(Duration.ofSeconds(15));
+        Stream.of(serving).forEach(cluster.nodes::resume);
+
+        assertThat(cluster.failure(early)).isNotNull();
+        assertThat(database.rows()).isEqualTo(rows);
+    }
+
+    @Test
     void killedNodeJoinsAgainAtOnce() {
         TestNode[] serving = serving();
         cluster.nodes.crash(serving[0]);

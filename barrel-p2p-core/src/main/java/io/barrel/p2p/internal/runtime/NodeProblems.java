@@ -136,7 +136,7 @@ final class NodeProblems {
                 ? notSynchronized("no peer has answered", checkNetwork(engine.info()))
                 : notSynchronized(
                         "it has " + sync.entries() + " of " + sync.expectedEntries() + " entries",
-                        "Wait while that number grows. If it does not, check the network to its peers.");
+                        "Wait while that number grows. If it does not, check the network to its peers, and its database if it has one.");
     }
 
     private static boolean isPending(SyncStatus sync) {

@@ -103,11 +103,13 @@ final class ScheduleProblems {
         return reminders.topics().stream()
                 .map(reminders::status)
                 .filter(topic -> topic.overdue() > 0 && isUpToDate())
-                .map(topic -> ProblemCode.REMINDERS_OVERDUE.warning(
-                        topic.topic(),
-                        Problem.count(topic.overdue(), "reminder") + " should have fired more than a minute ago.",
-                        topic.nodes().isEmpty()
-                                ? "Start a node that handles this topic, or cancel its reminders."
-                                : "Make the handlers faster, or raise barrel.p2p.schedule.threads."));
+                .map(
+                        topic -> ProblemCode.REMINDERS_OVERDUE.warning(
+                                topic.topic(),
+                                Problem.count(topic.overdue(), "reminder")
+                                        + " should have fired more than a minute ago.",
+                                topic.nodes().isEmpty()
+                                        ? "Start a node that handles this topic, or cancel its reminders."
+                                        : "Make the handlers faster, or raise barrel.p2p.schedule.threads. If none is running, fix the database or the lease that another problem names."));
     }
 }

@@ -207,13 +207,16 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
 
     @Override
     public void registerChecks(Problems problems) {
-        problems.check(() -> elections().stream()
-                .filter(election -> election.vacancy().compareTo(Problem.GRACE_PERIOD) >= 0)
-                .map(election -> ProblemCode.ELECTION_WITHOUT_LEADER.error(
-                        election.name(),
-                        "This election has no leader. It has "
-                                + Problem.count(election.candidates().size(), "candidate") + ".",
-                        "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit"
-                                + " or have resigned, and whether an exclusive election can acquire its lease.")));
+        problems.check(
+                () -> elections().stream()
+                        .filter(election -> election.vacancy().compareTo(Problem.GRACE_PERIOD) >= 0)
+                        .map(
+                                election -> ProblemCode.ELECTION_WITHOUT_LEADER.error(
+                                        election.name(),
+                                        "This election has no leader. It has "
+                                                + Problem.count(
+                                                        election.candidates().size(), "candidate") + ".",
+                                        "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit"
+                                                + " or have resigned, and whether an exclusive election can acquire its lease. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock or database_unverified until that has ended.")));
     }
 }

@@ -215,7 +215,7 @@ public final class Leases implements Capability {
         Problem problem = ProblemCode.LEASE_UNAVAILABLE.warning(
                 name,
                 "Another node still holds the lease, so this node does not do the work.",
-                "Look for a network partition, or for a run of the job that has not ended there.");
+                "Look for a network partition, or for a run of the job that has not ended there. The lease passes on when that ends, or the holder stops.");
         report(name, "held_elsewhere", problem);
     }
 

@@ -176,9 +176,11 @@ public final class ShardingClient implements Sharding, Capability {
             return Stream.empty();
         }
         ShardStatus status = status(group);
-        return Stream.of(ProblemCode.PARTITIONS_WITHOUT_OWNER.error(
-                name,
-                "Nobody owns " + status.unowned() + " of " + Problem.count(status.partitions(), "partition") + ".",
-                "Read the logs of the group's nodes: ShardListener.acquired may throw on one of them."));
+        return Stream.of(
+                ProblemCode.PARTITIONS_WITHOUT_OWNER.error(
+                        name,
+                        "Nobody owns " + status.unowned() + " of " + Problem.count(status.partitions(), "partition")
+                                + ".",
+                        "Read the logs of the group's nodes: ShardListener.acquired may throw on one of them. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock or database_unverified until that has ended."));
     }
 }

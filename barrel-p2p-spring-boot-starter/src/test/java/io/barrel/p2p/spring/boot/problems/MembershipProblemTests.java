@@ -2,16 +2,24 @@ package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.runtime.engine.HeapSize;
+import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.security.NodeCertificate;
 import io.barrel.p2p.spring.boot.autoconfigure.BarrelP2pCustomizer;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Problems of members, discovery and authentication. */
 class MembershipProblemTests extends ProblemRows {
@@ -36,6 +44,38 @@ class MembershipProblemTests extends ProblemRows {
                 .asString()
                 .contains("too_few_peers");
         endsAfter("Start more nodes", () -> cluster.start("b"));
+    }
+
+    @Row(ProblemCode.READY_NAME_WRONG)
+    void serviceOfTheReadyPodsIsMissing() {
+        Instance a = cluster.add("a");
+        PeerAddress address = a.host.address();
+        AtomicBoolean exists = new AtomicBoolean(true);
+        DiscoveryBackend peers = new DiscoveryBackend() {
+            @Override
+            public String name() {
+                return "peers";
+            }
+
+            @Override
+            public List<Contact> contacts() {
+                return List.of(new Contact(null, address));
+            }
+        };
+        BootstrapConfig dns = new BootstrapConfig(
+                "ready",
+                Duration.ofMinutes(6),
+                name -> exists.get() || !name.equals("ready") ? Set.of(address.host()) : Set.of());
+        a.beans(context -> context.registerBean(
+                BarrelP2pCustomizer.class,
+                () -> node -> node.discovery(List.of(peers)).with(dns)));
+        absentOn(a.start("barrel.p2p.health.minimum-peers=1"));
+
+        exists.set(false);
+        a.start();
+
+        assertThat(begins("error", null)).contains("ready has never listed it");
+        endsAfter("barrel.p2p.health.ready-dns-name", () -> exists.set(true));
     }
 
     @Row(ProblemCode.DISCOVERY_FAILING)

@@ -39,9 +39,9 @@ final class RegistryProblems {
                         name,
                         "This node cannot join " + node
                                 + ": one of them cannot use its database, so they may have different ones. If this"
-                                + " node can use the store, it serves from the tables after 30 s, and leaves the work without a lease or"
+                                + " node can use the store, it serves from the tables within a minute, and leaves the work without a lease or"
                                 + " exactlyOnce to that node. What that node could not store is lost if it stops.",
-                        "Finish the rollout, or restore that node's access to the database. To take over its data, start the new"
+                        "Restore that node's access to the database, or finish the rollout that replaces it. To take over its data, start the new"
                                 + " nodes with barrel.p2p.jdbc.moved=true.");
             case OTHER_COOKIE ->
                 ProblemCode.DATABASE_SHARED.error(

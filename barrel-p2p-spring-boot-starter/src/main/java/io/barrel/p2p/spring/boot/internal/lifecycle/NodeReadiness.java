@@ -141,7 +141,9 @@ public final class NodeReadiness {
                 && info.state() != NodeState.ALONE
                 && info.departedPeers() == 0
                 && (info.state() == NodeState.JOINED ? info.catchingUp() : !mayBeAlone)) {
-            found.put(Kind.STORE_DAMAGED, "The store was damaged, and no peer has sent the lost entries yet.");
+            found.put(
+                    Kind.STORE_DAMAGED,
+                    "The store was damaged, and no peer has sent the lost entries yet. If no peer is left, restart the node to go on without them.");
         }
         SyncStatus sync = node.synchronization().status();
         // A newcomer may have given up waiting before it found its cluster.
@@ -164,9 +166,9 @@ public final class NodeReadiness {
 
     String refusal(NodeInfo info) {
         String cause = node.joinStatus() == JoinStatus.AWAITING_DATABASE
-                ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables after 30 s: "
+                ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables within a minute: "
                 : "Authentication with the seed nodes fails, and serving without them would cause a split-brain: ";
-        return cause + info.attempts().reasons();
+        return cause + info.attempts().reasons() + ". The wait ends when that is corrected, or those nodes stop.";
     }
 
     private void checkPeers(NodeInfo info, boolean mayBeAlone, @Nullable String obstacle, Map<Kind, String> found) {
@@ -174,9 +176,11 @@ public final class NodeReadiness {
         // Otherwise the rollout that introduces the library would wait for a second node, which waits for the rollout.
         boolean isFirst = mayBeAlone || (minimumPeers == 1 && info.attempts().first());
         if (info.state() == NodeState.LEFT) {
-            found.put(Kind.LEFT, "The node has left its cluster.");
+            found.put(Kind.LEFT, "The node has left its cluster. Join again, or restart the application.");
         } else if (info.state() == NodeState.ISOLATED && !servesIsolated) {
-            found.put(Kind.ISOLATED, "All neighbours fell silent, and barrel.p2p.health.isolated is down.");
+            found.put(
+                    Kind.ISOLATED,
+                    "All neighbours fell silent, and barrel.p2p.health.isolated is down. The node is ready again when a peer returns or a new one joins.");
         } else if (obstacle != null && !mayBeAlone) {
             found.put(Kind.TOO_FEW_PEERS, obstacle);
         } else if (info.state() == NodeState.ISOLATED) {
