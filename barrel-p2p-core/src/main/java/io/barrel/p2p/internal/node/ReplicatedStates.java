@@ -76,6 +76,7 @@ final class ReplicatedStates {
     /** Writes that wait until the time is known. The limit on pending commands bounds them. */
     private final List<StateCommand> deferred = new ArrayList<>();
 
+    private boolean started;
     private boolean refusesWrites;
     private @Nullable StateCommand executing;
 
@@ -124,6 +125,7 @@ final class ReplicatedStates {
                     members,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
                     context.join::leavesWork,
+                    this::isStarting,
                     clock.pauses());
             StatePorts statePorts = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
@@ -244,7 +246,8 @@ final class ReplicatedStates {
 
     /** Whether this node has yet to get the data of its cluster. */
     boolean isStarting() {
-        return !durable.stream().allMatch(state -> state.sync().hasBeenSynchronized());
+        started = started || durable.stream().allMatch(state -> state.sync().hasBeenSynchronized());
+        return !started;
     }
 
     /** The effects of a replicated state: its messages and timers carry its name. */

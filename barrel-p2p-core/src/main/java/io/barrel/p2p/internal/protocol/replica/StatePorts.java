@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param members how many members are alive or suspected, this node included
  * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
  * @param leavesWork whether a node that is no member goes on with the work that the database does not guard
+ * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
  */
 public record StatePorts(
@@ -36,4 +37,5 @@ public record StatePorts(
         IntSupplier members,
         boolean alwaysLeased,
         BooleanSupplier leavesWork,
+        BooleanSupplier isStarting,
         PauseDetector pauses) {}

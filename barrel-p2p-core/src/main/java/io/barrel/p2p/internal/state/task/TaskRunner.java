@@ -215,7 +215,7 @@ public final class TaskRunner {
 
     private void runAssigned(LocalTask task, JobState state, long wall) {
         task.runsNext = true;
-        if (state.due() > wall || !table.isSynchronized() || task.lacksLease || isLeftToNonMember(task)) {
+        if (state.due() > wall || !isSynchronized() || task.lacksLease || isLeftToNonMember(task)) {
             deadlines.add(
                     task.name,
                     now + (state.due() > wall ? Math.min(MAX_REVIEW_MILLIS, state.due() - wall) : RECHECK_MILLIS));
@@ -277,7 +277,12 @@ public final class TaskRunner {
     }
 
     private boolean isCurrent() {
-        return pauseDetector.isFresh(now, wall()) && table.isSynchronized();
+        return pauseDetector.isFresh(now, wall()) && isSynchronized();
+    }
+
+    /** A run may read maps, which are synchronized separately. */
+    private boolean isSynchronized() {
+        return table.isSynchronized() && !ports.isStarting().getAsBoolean();
     }
 
     /** Waits for the tick, and then requests the plan with which the run starts. */

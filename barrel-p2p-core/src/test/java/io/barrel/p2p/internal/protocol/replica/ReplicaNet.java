@@ -113,7 +113,18 @@ final class ReplicaNet {
         private LwwMap durableMap() {
             LongSupplier wall = () -> EPOCH + now + skew;
             StatePorts ports = new StatePorts(
-                    id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false, () -> false, pauses);
+                    id,
+                    1,
+                    clock,
+                    wall,
+                    () -> false,
+                    node -> null,
+                    random.split(),
+                    () -> 2,
+                    false,
+                    () -> false,
+                    () -> false,
+                    pauses);
             SyncPorts sync = new SyncPorts(
                     id,
                     wall,

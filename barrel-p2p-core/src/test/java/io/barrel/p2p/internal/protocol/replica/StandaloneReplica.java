@@ -40,6 +40,7 @@ public final class StandaloneReplica {
                 () -> 2,
                 false,
                 () -> false,
+                () -> false,
                 new PauseDetector());
     }
 

@@ -59,6 +59,7 @@ class EvictionReplicaTests {
                 () -> 2,
                 false,
                 () -> false,
+                () -> false,
                 pauses);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);

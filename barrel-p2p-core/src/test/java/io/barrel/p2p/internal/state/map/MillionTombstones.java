@@ -38,6 +38,7 @@ class MillionTombstones {
                 () -> 2,
                 false,
                 () -> false,
+                () -> false,
                 new PauseDetector());
         MapsReplica maps = new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));

@@ -78,6 +78,7 @@ class FinishedReminders {
                     () -> 2,
                     false,
                     () -> false,
+                    () -> false,
                     new PauseDetector());
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
