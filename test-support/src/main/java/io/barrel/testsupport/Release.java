@@ -38,7 +38,9 @@ public enum Release {
         return id;
     }
 
-    /** Unpacks its {@code core} or {@code starter} into a directory, unless it is there already, and returns the jar. */
+    /**
+     * Unpacks its {@code core} or {@code starter} into a directory, unless it is there already, and returns the jar.
+     */
     public Path unpackJar(String module, Path directory) throws IOException {
         Path unpacked = Files.createDirectories(directory).resolve(module + "-" + id + ".jar");
         if (!Files.exists(unpacked)) {

@@ -59,8 +59,8 @@ final class JoinMachine {
     }
 
     /**
-     * A search has led to no new node. A node with neighbours counts as refused only if as many contacts refuse it as it
-     * knows live members, itself included: the cluster is then probably on their side.
+     * A search has led to no new node. A node with neighbours counts as refused only if as many contacts refuse it as
+     * it knows live members, itself included: the cluster is then probably on their side.
      *
      * @return the result on which the replicas are to act
      */

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks DNS which instances serve, for the {@link Bootstrap} of a node, until DNS lists this one as ready. Any thread. */
+/**
+ * Asks DNS which instances serve, for the {@link Bootstrap} of a node, until DNS lists this one as ready. Any thread.
+ */
 public final class BootstrapMonitor {
 
     private static final long POLL_MILLIS = 2_000;

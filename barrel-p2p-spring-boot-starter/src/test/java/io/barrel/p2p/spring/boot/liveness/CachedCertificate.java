@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The TLS certificate of an address in all seeds, because creating certificates would take a fifth of a seed's time. */
+/**
+ * The TLS certificate of an address in all seeds, because creating certificates would take a fifth of a seed's time.
+ */
 final class CachedCertificate implements CertificateSource {
 
     private static final Map<PeerAddress, CachedCertificate> byAddress = new ConcurrentHashMap<>();

@@ -110,7 +110,10 @@ public final class Database {
         return dialect() == Dialect.POSTGRESQL ? "with guard as (" + key(table).emptyInsert() + ") " + insert : insert;
     }
 
-    /** In MySQL, throws if the table lacks its key. PostgreSQL's upsert names the key, and H2's finds the row without it. */
+    /**
+     * In MySQL, throws if the table lacks its key. PostgreSQL's upsert names the key, and H2's finds the row without
+     * it.
+     */
     void requireKeyForUpsert(JdbcTemplate jdbc, String table) {
         if (dialect() == Dialect.MYSQL) {
             key(table).require(jdbc, Dialect.MYSQL);
