@@ -3,9 +3,11 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.given;
 
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.actuate.P2pHealthIndicator;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
@@ -72,6 +74,14 @@ class RefusedNodeTests {
         mock.become(NodeState.JOINING);
         mock.sync.state = SyncState.WAITING;
         mock.sync.meanwhile = waited -> mock.attempts = waited.toSeconds() < 2 ? JoinAttempts.NONE : REFUSED;
+        given(mock.node.joinStatus()).willAnswer(call -> joinStatus());
+    }
+
+    private JoinStatus joinStatus() {
+        if (mock.sync.state == SyncState.SYNCHRONIZED) {
+            return JoinStatus.ACCEPTED;
+        }
+        return mock.attempts.refused() > 0 ? JoinStatus.REFUSED : JoinStatus.SEARCHING;
     }
 
     @Test
