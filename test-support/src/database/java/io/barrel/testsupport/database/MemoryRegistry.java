@@ -1,9 +1,9 @@
 package io.barrel.testsupport.database;
 
-import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -197,7 +197,7 @@ public final class MemoryRegistry implements NodeRegistry {
 
     @Override
     public void setStatus(JoinStatus status) {
- session.refused = status == JoinStatus.REFUSED;
+        session.refused = status == JoinStatus.REFUSED;
     }
 
     private void connect() throws IOException {
