@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.actuate.HealthProperties;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +65,9 @@ class BoundsInReferenceTests {
         assertThat(refused(bound.property(), bound.beyond())).isEqualTo(bound.property());
     }
 
-    /** Binds the properties that are otherwise read only with a database. */
-    @EnableConfigurationProperties(JdbcProperties.class)
-    static class OfDatabase {}
+    /** Binds the properties that are otherwise read only with a database or with health. */
+    @EnableConfigurationProperties({JdbcProperties.class, HealthProperties.class})
+    static class OfOtherConfigurations {}
 
     /** The property that stops the start; null if none does. */
     private static @Nullable String refused(String property, String value) {
@@ -74,7 +75,7 @@ class BoundsInReferenceTests {
         new ApplicationContextRunner()
                 .withBean(BarrelP2p.class, () -> new MockNode().node)
                 .withConfiguration(NodeAutoConfigurations.all())
-                .withUserConfiguration(OfDatabase.class)
+                .withUserConfiguration(OfOtherConfigurations.class)
                 .withPropertyValues("barrel.p2p." + property + "=" + value)
                 .run(context -> {
                     for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {

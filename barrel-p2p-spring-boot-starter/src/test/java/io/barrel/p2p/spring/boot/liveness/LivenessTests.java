@@ -88,7 +88,7 @@ class LivenessTests {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {6, 11, 116, 134, 169, 925, 5126, 5636})
+    @ValueSource(longs = {6, 11, 116, 134, 169, 925, 3178, 5126, 5636})
     void seedThatOnceFailedPasses(long seed) {
         assertThat(Seed.play(seed, line -> {}).failure()).isNull();
     }

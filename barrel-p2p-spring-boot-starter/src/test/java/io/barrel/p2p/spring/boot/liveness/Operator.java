@@ -93,9 +93,7 @@ final class Operator {
         controller.rollOut(defect);
         boolean restarted = holdRollout(good, defect == Defect.NO_IMAGE, true);
         Template bad = controller.template();
-        // The old pod may have a long backoff from an earlier incident.
-        Duration backoff = Duration.ofMillis(
-                controller.pods().stream().mapToLong(pod -> pod.backoff).max().orElse(0));
+        Duration backoff = backoff();
         boolean undo = random.nextBoolean();
         if (restarted && !undo && !setup.statefulSet()) {
             // For another revision, a Deployment first deletes old pods that are not ready, whatever they hold.
@@ -129,7 +127,7 @@ final class Operator {
         cluster.story.tell("DNS works again");
         kubelet.dns.failing = false;
         cluster.onReady = instance -> {};
-        return recover(Duration.ZERO);
+        return recover(backoff());
     }
 
     /** Leaves a rollout in its trouble, sometimes for longer than any wait. Returns whether an old pod restarted. */
@@ -176,7 +174,7 @@ final class Operator {
         controller.rollOut(Defect.NONE);
         holdRollout(good, false, false);
         cluster.story.tell("the database works again");
-        Duration backoff = Duration.ofMillis(database.down ? Kubelet.MAX_BACKOFF_MILLIS : 0);
+        Duration backoff = database.down ? Duration.ofMillis(Kubelet.MAX_BACKOFF_MILLIS) : backoff();
         database.down = false;
         database.registryFailing = false;
         return recover(backoff);
@@ -247,6 +245,12 @@ final class Operator {
                 cluster.story.violate(instance + " gives up data, and does not say so");
             }
         };
+    }
+
+    /** A killed pod may have a long backoff from an earlier incident. New pods must wait for its data. */
+    private Duration backoff() {
+        return Duration.ofMillis(
+                controller.pods().stream().mapToLong(pod -> pod.backoff).max().orElse(0));
     }
 
     private Duration recover(Duration wait) {
