@@ -27,6 +27,9 @@ final class DeployedNode {
     /** The true time when it first went down or was paused since it last ran beside a peer for a while; 0 if never. */
     long downSince;
 
+    /** Whether one of those downtimes may have lasted over an hour by its clock. */
+    boolean wasLongDown;
+
     /** The true time at which it last stopped running. */
     long awaySince;
 

@@ -307,7 +307,7 @@ final class Deployment implements SimProtocols.Listener {
     void jump(Duration time) {
         addToTrace("jump " + time);
         checker.jumps(time.toMillis());
-        nodes.forEach(checker::recordDowntime);
+        nodes.forEach(node -> checker.clockSteps(node, time.toMillis()));
         protocols.skip(time);
     }
 
@@ -334,7 +334,7 @@ final class Deployment implements SimProtocols.Listener {
         node.clockAhead = ahead.toMillis();
         if (!contradicted) {
             node.believedAhead = node.clockAhead;
-            checker.recordDowntime(node);
+            checker.clockSteps(node, node.clockAhead);
             checker.believed(node.believedAhead);
         }
         protocols.clock(node.index, ahead);

@@ -29,6 +29,9 @@ final class DeploymentChecker {
     /** Long enough for the others to mark a node as dead. */
     private static final long LONG_PAUSE_MILLIS = 10_000;
 
+    /** An hour, less what a node may have run after it last recorded that. */
+    private static final long LONG_DOWNTIME_MILLIS = 3_500_000;
+
     /** Long enough for a peer to confirm a write. */
     private static final long CONFIRM_MILLIS = 10_000;
 
@@ -98,6 +101,7 @@ final class DeploymentChecker {
 
     /** A node runs again. */
     void returned(DeployedNode node) {
+        node.wasLongDown |= node.downSince != 0 && wall() - node.awaySince > LONG_DOWNTIME_MILLIS;
         outdated.returns(node);
         regrouped();
     }
@@ -116,6 +120,7 @@ final class DeploymentChecker {
         for (DeployedNode node : nodes) {
             if (isStable() && node.serves() && !peers(node).isEmpty()) {
                 node.downSince = 0;
+                node.wasLongDown = false;
             }
         }
     }
@@ -189,7 +194,12 @@ final class DeploymentChecker {
     }
 
     /** A node cannot tell a step of its clock from a suspension. */
-    void recordDowntime(DeployedNode node) {
+    void clockSteps(DeployedNode node, long millis) {
+        node.wasLongDown |= Math.abs(millis) > LONG_DOWNTIME_MILLIS;
+        recordDowntime(node);
+    }
+
+    private void recordDowntime(DeployedNode node) {
         long since = wall() + Math.min(0, node.believedAhead);
         node.downSince = node.downSince == 0 ? since : Math.min(since, node.downSince);
     }
@@ -293,10 +303,10 @@ final class DeploymentChecker {
         }
     }
 
-    /** Only a downtime that began before the latest possible horizon allows this. */
+    /** Only a downtime of over an hour that began before the latest possible horizon allows this. */
     void setAside(DeployedNode node, List<ReplicaEntry> entries) {
         long horizon = Math.max(earlyHorizon, wall() - RETENTION_MILLIS);
-        boolean wasDown = node.downSince != 0 && node.downSince < horizon;
+        boolean wasDown = node.wasLongDown && node.downSince < horizon;
         for (ReplicaEntry entry : entries) {
             EntryName key = DiskHistory.key(entry.key().toStringUtf8());
             record.exempt(Exemption.SET_ASIDE, key);

@@ -168,6 +168,35 @@ final class DeploymentIncidents {
         deployment.verify();
     }
 
+    /** In a partition, a node restarts with the only copy of another's writes. The other side drops tombstones early. */
+    void restartInPartition() {
+        deployment.mend();
+        while (deployment.nodes(DeployedNode::serves).size() < 3) {
+            deployment.start(List.of(deployment.create(0, 0)));
+        }
+        deployment.verify();
+        List<DeployedNode> nodes = deployment.nodes(DeployedNode::serves);
+        DeployedNode purges = nodes.get(0);
+        DeployedNode writer = nodes.get(1);
+        List<DeployedNode> restarting = nodes.subList(2, nodes.size());
+        deployment.isolate(List.of(purges));
+        deployment.advance(random.nextInt(20_000));
+        requests.lasting(writer, Duration.ofDays(30));
+        deployment.advance(random.nextInt(5_000));
+        deployment.stop(List.of(writer));
+        deployment.destroy(writer);
+        restarting.forEach(this::end);
+        deployment.elapse(Duration.ofMinutes(random.nextBoolean() ? 0 : random.nextInt(50)));
+        deployment.start(restarting);
+        deployment.advance(random.nextInt(1, 40_000));
+        inBatches(TOO_MANY_KEYS, purges.application()::remove);
+        deployment.checker().purged();
+        deployment.advance(random.nextInt(60_000));
+        deployment.checker().mayDropEarly(PURGED);
+        deployment.mend();
+        deployment.verify();
+    }
+
     private void inBatches(int count, Function<EntryName, RecordedChange> request) {
         deployment.addToTrace(count + " changes of " + PURGED);
         for (int i = 1; i <= count; i++) {

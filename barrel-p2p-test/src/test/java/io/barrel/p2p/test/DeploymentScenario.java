@@ -43,7 +43,8 @@ final class DeploymentScenario {
         LATE_RETURN,
         REUSED_KEYS,
         PURGE,
-        ROLLOUTS
+        ROLLOUTS,
+        RESTART_IN_PARTITION
     }
 
     record Step(Action action, long seed) {}
@@ -134,6 +135,9 @@ final class DeploymentScenario {
         if (hasHandlers(seed) && random.nextInt(16) == 0) {
             steps.add(0, new Step(Action.ROLLOUTS, random.nextLong()));
         }
+        if (hasSmallHeaps(seed) && seed % 5 == 1) {
+            add.accept(Action.RESTART_IN_PARTITION);
+        }
     }
 
     /** Leaves out steps for as long as a violation of this kind remains. */
@@ -197,6 +201,7 @@ final class DeploymentScenario {
             case REUSED_KEYS -> incidents.reuseKeys(any(serving));
             case PURGE -> incidents.purge();
             case ROLLOUTS -> incidents.rollouts();
+            case RESTART_IN_PARTITION -> incidents.restartInPartition();
         }
     }
 

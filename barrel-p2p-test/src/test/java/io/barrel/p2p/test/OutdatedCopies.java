@@ -16,6 +16,9 @@ final class OutdatedCopies {
     /** Within this time after a pause, a node has read what waited for it. */
     private static final long UNREAD_MILLIS = 1_000;
 
+    /** After a downtime of at most this, a node keeps what the others lack. */
+    private static final long MERGED_DOWNTIME_MILLIS = 3_600_000;
+
     private final SimCluster cluster;
     private final AcknowledgedHistory record;
     private final List<DeployedNode> nodes;
@@ -85,7 +88,8 @@ final class OutdatedCopies {
         if (!node.isPaused() && !node.disk.knows(one.key) && !record.wasRequested(node.disk, one.key)) {
             return;
         }
-        if (node.serves() || node.awaySince >= one.end.retainedFrom()) {
+        boolean merges = one.early && cluster.protocols().trueMillis() - node.awaySince < MERGED_DOWNTIME_MILLIS;
+        if (node.serves() || node.awaySince >= one.end.retainedFrom() || merges) {
             one.exempt(Exemption.RAN_APART);
         } else if (record.history(one.key).stream()
                 .anyMatch(write ->

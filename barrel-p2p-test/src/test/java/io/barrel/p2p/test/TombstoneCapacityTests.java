@@ -106,6 +106,28 @@ class TombstoneCapacityTests {
     }
 
     @Test
+    void purgeDuringARestartHoldsAndReleasesTheCapacityWithinAnHour() {
+        TestNode a = start(HEAP, false);
+        TestNode restarts = start(HEAP, false);
+        TestNode leaves = start(HEAP, false);
+        add(Kind.MAP, a, "sessions", 100);
+        nodes.remove(leaves);
+        nodes.stop(restarts);
+        remove(Kind.MAP, a, "sessions", 1_500);
+        nodes.advance(Duration.ofMinutes(15));
+        nodes.restart(restarts);
+        heal();
+        nodes.advance(Duration.ofMinutes(65));
+
+        assertThat(nodes.nodes()).allSatisfy(node -> {
+            assertThat(size(Kind.MAP, node, "sessions")).isZero();
+            assertThat(status(node).setAside()).isZero();
+            assertThat(status(node).tombstones()).isLessThan(500);
+        });
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
     void shortPauseDuringAPartitionSetsNothingAsideAfterAPurgeOnTheOtherSide() {
         TestNode stays = start(HEAP, false);
         TestNode leaves = start(HEAP, false);
@@ -127,7 +149,32 @@ class TombstoneCapacityTests {
     }
 
     @Test
-    void restartDuringAPartitionSavesAndCountsWhatAPurgeOnTheOtherSidePutsInDoubt() {
+    void shortRestartDuringAPartitionKeepsEverythingAfterAPurgeOnTheOtherSideAndSaysSo() {
+        try (LogCapture syncLog = new LogCapture("io.barrel.p2p.engine.SyncLog")) {
+            TestNode stays = restartDuringAPartitionWithAPurge(Duration.ofMinutes(50));
+
+            assertThat(nodes.nodes())
+                    .allSatisfy(
+                            node -> assertThat(size(Kind.MAP, node, "orders")).isEqualTo(20));
+            assertThat(status(stays).setAside()).isZero();
+            assertThat(syncLog.events())
+                    .filteredOn(line -> line.getLevel() == Level.WARN)
+                    .map(ILoggingEvent::getFormattedMessage)
+                    .filteredOn(line -> line.contains("may have come back"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void longDowntimeDuringAPartitionSavesAndCountsWhatAPurgeOnTheOtherSidePutsInDoubt() {
+        TestNode stays = restartDuringAPartitionWithAPurge(Duration.ofMinutes(70));
+
+        assertThat(DatabaseCluster.setAside(stays)).hasSize(20);
+        assertThat(status(stays).setAside()).isEqualTo(20);
+    }
+
+    /** Returns the node that has restarted, twice, with the only copy of 20 entries. */
+    private TestNode restartDuringAPartitionWithAPurge(Duration downtime) {
         TestNode stays = start(HEAP, false);
         TestNode leaves = start(HEAP, false);
         TestNode purges = start(HEAP, false);
@@ -136,14 +183,36 @@ class TombstoneCapacityTests {
         add(Kind.MAP, leaves, "orders", 20);
         nodes.remove(leaves);
 
+        nodes.stop(stays);
+        nodes.advance(downtime);
+        nodes.restart(stays);
+        nodes.advance(MINUTE);
         nodes.restart(stays);
         nodes.advance(MINUTE);
         remove(Kind.MAP, purges, "sessions", 3_000);
         heal();
-
-        assertThat(DatabaseCluster.setAside(stays)).hasSize(20);
-        assertThat(status(stays).setAside()).isEqualTo(20);
+        return stays;
     }
+
+    @Test
+    void nodeThatWasFullAndWentOnAloneIsNoOtherCluster() {
+        TestNode complete = start(100 * HEAP, false);
+        TestNode small = start(HEAP, false);
+        each(160, key -> map(complete, "carts").put(key, "v".repeat(5_000)));
+        nodes.advance(Duration.ofMinutes(70));
+        assertThat(size(Kind.MAP, small, "carts")).isLessThan(160);
+
+        nodes.stop(complete);
+        remove(Kind.MAP, small, "carts", 160);
+        nodes.advance(Duration.ofMinutes(70));
+        nodes.restart(complete);
+        heal();
+
+        assertThat(size(Kind.MAP, complete, "carts")).isZero();
+        assertThat(status(complete).setAside()).isZero();
+        assertThat(log.events()).map(ILoggingEvent::getFormattedMessage).noneMatch(line -> line.contains("merge"));
+    }
+
 
     @Test
     void whatAFormerlyFullNodeLacksIsNotTakenForRemoved() {

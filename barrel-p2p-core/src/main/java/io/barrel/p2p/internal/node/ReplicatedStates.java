@@ -220,8 +220,8 @@ final class ReplicatedStates {
             absent.onUnlisted(
                     node,
                     wallMillis + context.settings.replica().tombstoneRetention().toMillis());
-        } else if (member.status() == MemberStatus.DEAD) {
-            absent.onDead(node, Math.min(wallMillis, member.since().toEpochMilli()));
+        } else if (!member.status().isPresent()) {
+            absent.onGone(node, Math.min(wallMillis, member.since().toEpochMilli()), member.status() == MemberStatus.LEFT);
         } else {
             absent.onBack(node, wallMillis);
         }

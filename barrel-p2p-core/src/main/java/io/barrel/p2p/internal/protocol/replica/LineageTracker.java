@@ -60,7 +60,7 @@ final class LineageTracker {
                 history.abandonLineage();
             }
             long known = history.lineage() == 0 ? lastSeen : history.lineage();
-            if (known != 0 && known != peer.lineage() && (isNew || merge.metAt() == 0)) {
+            if (ReplicaHistory.areForeign(known, peer.lineage()) && (isNew || merge.metAt() == 0)) {
                 merge.onMet(ports.wallMillis().getAsLong());
             }
             lastSeen = peer.lineage();
@@ -112,10 +112,10 @@ final class LineageTracker {
             return false;
         }
         long changedAt = table.rules().changedAt(entry);
-        // Others' entries may be later than the downtime: they waited in a buffer, or came before a second downtime.
+        // Others' entries may be from during the downtime: they waited in a buffer, or came before a second one.
         return isOwn(entry)
                 ? history.isInDoubt(changedAt, true)
-                : changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
+                : !history.isAfterDowntime(changedAt) && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
     }
 
     /** This copy was stale, and has copied another afresh: sets aside what that one lacks. Returns how many entries. */
@@ -125,7 +125,7 @@ final class LineageTracker {
         history.raiseHorizon(other.horizon());
         table.retention().onLateRemovalsPassedOn();
         reportUnconfirmed();
-        history.onSyncCompleted();
+        history.onSyncCompleted(other);
         return dropped;
     }
 
@@ -167,7 +167,7 @@ final class LineageTracker {
                 history.onConfirmed(round.startedWall);
             }
             // Any other peer may have missed the same removals.
-            history.onSyncCompleted();
+            history.onSyncCompleted(peer);
         }
         // The peer may have older versions of what was set aside, which the next sync session brings.
         return dropped == 0;

@@ -248,7 +248,7 @@ final class Reconciliation {
 
     /** The last repair is made. That counts as a comparison with a synchronized peer. */
     void onCompleted() {
-        history.onSyncCompleted();
+        history.onSyncCompleted(last == null ? null : last.copy());
         if (!isAheadOfStore()) {
             history.onConfirmed(startedWall);
         }

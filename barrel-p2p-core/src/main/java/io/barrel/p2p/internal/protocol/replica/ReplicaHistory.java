@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import org.jspecify.annotations.Nullable;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -34,6 +35,12 @@ final class ReplicaHistory {
 
     /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if none. */
     private long downSince;
+
+    /** Whether that downtime was long. On disk, a short one has a negative time, which release 4 takes for none. */
+    private boolean wasLong;
+
+    /** When the last long downtime ended, if this process has seen that; otherwise 0. */
+    private long downUntil;
 
     /** A synchronized peer got all that this copy had at that time. */
     private long confirmedAt;
@@ -89,7 +96,9 @@ final class ReplicaHistory {
             lineageSince = numbers.getLong();
             horizon = numbers.getLong();
             ranUntil = Math.max(ranUntil, numbers.getLong());
-            downSince = numbers.getLong();
+            long signedSince = numbers.getLong();
+            downSince = Math.abs(signedSince);
+            wasLong = signedSince > 0;
             confirmedAt = numbers.getLong();
         }
     }
@@ -100,26 +109,41 @@ final class ReplicaHistory {
         ranUntil = Math.max(ranUntil, changedAt);
     }
 
-    /** The disk has been read: the time since the last record is a downtime. */
-    void onStarted() {
+    /**
+     * The disk has been read: the time since the last record is a downtime.
+     *
+     * @param longMillis a downtime is long if it exceeds this
+     */
+    void onStarted(long longMillis) {
         started = true;
         ageAtStart = ranUntil == 0 ? 0 : wallMillis.getAsLong() - ranUntil;
-        onDowntime(ranUntil);
+        onDowntime(ranUntil, ageAtStart > longMillis);
     }
 
-    /** The node did not run from that time until now. An earlier downtime stays, unless the horizon has passed it. */
-    void onDowntime(long since) {
-        if (lineage != 0 && (downSince == 0 || downSince < horizon)) {
+    /**
+     * The node did not run from that time until now. An earlier downtime stays, unless the horizon has passed it, or it
+     * was short and this one is long.
+     */
+    void onDowntime(long since, boolean isLong) {
+        if (lineage != 0 && (downSince == 0 || downSince < horizon || (isLong && !wasLong))) {
             downSince = Math.max(since, horizon);
+            wasLong = isLong;
         }
+        downUntil = isLong ? wallMillis.getAsLong() : downUntil;
         save();
+    }
+
+
+    /** Whether this copy sets aside what a peer lacks. After a short downtime it merges, and so keeps data. */
+    boolean isStaleRelativeTo(ReplicaSummary peer) {
+        return wasLong && mayHaveMissedRemovalsOf(peer);
     }
 
     /**
      * Whether this copy may have missed removals that a peer has dropped. If its own horizon is later than its
      * downtime, it has run for a whole tombstone retention and keeps everything; so of two copies at most one is stale.
      */
-    boolean isStaleRelativeTo(ReplicaSummary peer) {
+    private boolean mayHaveMissedRemovalsOf(ReplicaSummary peer) {
         return !peer.full()
                 && downSince != 0
                 && peer.lineage() == lineage
@@ -133,13 +157,22 @@ final class ReplicaHistory {
         return changedAt != 0 && changedAt <= downSince && !unconfirmed;
     }
 
-    /** A sync session has completed, so this copy has the removals of another. */
-    void onSyncCompleted() {
+    /** Whether an entry of that time is from after the downtime. */
+    boolean isAfterDowntime(long changedAt) {
+        return changedAt > Math.max(downSince, downUntil);
+    }
+
+    /** A sync session has completed, so this copy has the removals of another, whose summary may be unknown. */
+    void onSyncCompleted(@Nullable ReplicaSummary peer) {
+        if (!wasLong && peer != null && mayHaveMissedRemovalsOf(peer)) {
+            outputs.accept(new SyncOutput.Report(new SyncNotice.MergedDespiteHorizon(downSince, peer.horizon())));
+        }
         if (downSince != 0) {
             downSince = 0;
             save();
         }
     }
+
 
     boolean hasDowntime() {
         return downSince != 0;
@@ -180,7 +213,26 @@ final class ReplicaHistory {
     }
 
     boolean isForeign(ReplicaSummary other) {
-        return lineage != 0 && other.lineage() != 0 && other.lineage() != lineage;
+        return areForeign(lineage, other.lineage());
+    }
+
+    /** Whether two lineages are of different origins. A {@linkplain #fork fork} keeps the lower half of the number. */
+    static boolean areForeign(long one, long other) {
+        return one != 0 && other != 0 && (int) one != (int) other;
+    }
+
+    /**
+     * This copy has refused entries, which a peer of its lineage would take for removed. So it begins another one of
+     * the same origin, unless it needs its own to be found stale.
+     */
+    void fork(RandomGenerator random) {
+        if (lineage != 0 && !(wasLong && hasDowntime())) {
+            lineage ^= (long) (random.nextInt() | 1) << Integer.SIZE;
+            lineageSince = wallMillis.getAsLong();
+            downSince = 0;
+            save();
+        }
+        withdrawProposal();
     }
 
     /** The lineage that this copy would begin; 0 if it has one. */
@@ -250,7 +302,7 @@ final class ReplicaHistory {
                     .putLong(lineageSince)
                     .putLong(horizon)
                     .putLong(ranUntil)
-                    .putLong(downSince)
+                    .putLong(wasLong ? downSince : -downSince)
                     .putLong(confirmedAt);
             outputs.accept(
                     new ReplicaOutput.Keep(KEY, new ReplicaEntry(KEY, ByteString.copyFrom(numbers.flip()), null)));

@@ -20,9 +20,8 @@ public sealed interface SyncNotice {
     record DroppedEarly(long count, long horizon, @Nullable NodeId missedBy) implements SyncNotice {
 
         /** What an operator can do if a member has missed them. */
-        public static final String FIX = "If that node still runs, restart it with an empty data directory before it"
-                + " reconnects, which discards its unreplicated writes; otherwise repeat the removals. A larger heap"
-                + " or memory.data-percent keeps more tombstones, and clear() needs only one.";
+        public static final String FIX = "Repeat the removals of entries that come back. A larger heap or"
+                + " memory.data-percent keeps more tombstones, and clear() needs only one.";
 
         /** Says what has happened to the replica with that content. */
         public String describe(String noun) {
@@ -43,6 +42,12 @@ public sealed interface SyncNotice {
      * @param oldDisk whether it has started after a longer downtime than tombstones are kept
      */
     record TimedOut(long millis, int entries, int offered, boolean oldDisk) implements SyncNotice {}
+
+    /**
+     * After a short downtime, it has merged with a copy that has dropped tombstones from that time. Times are in
+     * milliseconds since 1970.
+     */
+    record MergedDespiteHorizon(long downSince, long horizon) implements SyncNotice {}
 
     /** It was stale, and has kept that many of its own last writes, because it may have had their only copy. */
     record KeptUnconfirmed(int entries) implements SyncNotice {}

@@ -55,6 +55,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private final NeighbourSyncTable neighbours = new NeighbourSyncTable();
     private final long retentionMillis;
+    private final long longDowntimeMillis;
     private final SyncView view;
 
     /** Null if the node has no shared store. */
@@ -107,6 +108,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         this.random = random;
         this.effects = effects;
         this.retentionMillis = config.tombstoneRetention().toMillis();
+        this.longDowntimeMillis = ReplicaPolicy.activeMillis(config);
         this.view = new SyncView(ports.memory());
         this.reconciler = ports.reconcileMillis() == 0
                 ? null
@@ -146,7 +148,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         boolean beyondRetention = pause.millis() >= retentionMillis;
         // A node that was cut off anyway misses nothing by a short pause, and may have entries that others never had.
         if (beyondRetention || pause.millis() >= AbsentMembers.SPREAD_MILLIS || neighbours.isAnySynchronized()) {
-            history.onDowntime(pause.since());
+            history.onDowntime(pause.since(), pause.millis() >= longDowntimeMillis);
         }
         transition(beyondRetention || pause.monotonicMillis() >= PAUSE_MILLIS ? Event.RESUMED : Event.CLOCK_STEPPED);
         resumedAt = now;
@@ -198,7 +200,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (input instanceof SyncInput.Started) {
             if (!history.isStarted()) {
                 progressAt = now;
-                history.onStarted();
+                history.onStarted(longDowntimeMillis);
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
             onContactsTried(tried.result());
@@ -251,10 +253,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         }
         if (isFull() && table.isWithinLimit()) {
             transition(Event.CAPACITY_FREED);
-            if (!history.hasDowntime()) {
-                // Otherwise a peer would take the entries that this copy has refused for removed.
-                history.abandonLineage();
-            }
+            history.fork(random);
             restart();
         }
         if (isSynchronized() || isFull() || left || (state == CopyStatus.LOADING && !lineages.isStale())) {
@@ -564,7 +563,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 && !history.isStaleRelativeTo(summary)
                 && !neighbours.isAnySynchronized()) {
             // The sync session that the peer initiated is as good as one of this node.
-            history.onSyncCompleted();
+            history.onSyncCompleted(summary);
             history.inherit(summary);
             becomeSynchronized();
         }

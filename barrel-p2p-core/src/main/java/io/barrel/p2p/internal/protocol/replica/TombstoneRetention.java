@@ -53,7 +53,9 @@ final class TombstoneRetention {
     /** All members are taken to have the removals until this time. */
     private long seenUntil = Long.MAX_VALUE;
 
+    /** That of a dead member. One that has left reports missed removals itself, if it returns. */
     private AbsentMembers.@Nullable Absence absence;
+
     private long droppedEarly;
     private long earlyHorizon;
     private SyncNotice.@Nullable DroppedEarly report;
@@ -166,11 +168,12 @@ final class TombstoneRetention {
         // Peers ignore what is behind a horizon that was taken from them, so each comparison would find it again.
         long whileHeld = Math.min(horizon, oldestLate - 1);
         cutoff = Math.min(now < heldUntil ? whileHeld : now, retentionCutoff());
-        absence = ports.absent().longest(horizon, now).orElse(null);
+        absence = ports.absent().longest(horizon, now, false).orElse(null);
+        AbsentMembers.Absence any = ports.absent().longest(horizon, now, true).orElse(null);
         if (now < Math.min(unknownMembersUntil, heldUntil)) {
             seenUntil = 0;
-        } else if (absence != null) {
-            seenUntil = absence.since();
+        } else if (any != null) {
+            seenUntil = any.since();
         } else {
             seenUntil = ports.hasPeers().getAsBoolean() ? now - AbsentMembers.SPREAD_MILLIS : Long.MAX_VALUE;
         }

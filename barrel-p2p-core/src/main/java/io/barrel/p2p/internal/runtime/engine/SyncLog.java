@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import java.time.Instant;
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -49,10 +50,19 @@ final class SyncLog {
             }
         } else if (notice instanceof SyncNotice.TimedOut timedOut) {
             onTimedOut(noun, timedOut);
+        } else if (notice instanceof SyncNotice.MergedDespiteHorizon merged) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log(
+                            "Entries of {} that were removed between {} and {} may have come back: this node was down or"
+                                    + " cut off, and its cluster has dropped tombstones from that time. Repeat those removals",
+                            noun,
+                            Instant.ofEpochMilli(merged.downSince()),
+                            Instant.ofEpochMilli(merged.horizon()));
         } else if (notice instanceof SyncNotice.KeptUnconfirmed kept) {
             inDoubt(
                     "unconfirmed " + noun,
-                    "This node was away for longer than its cluster keeps tombstones. It keeps the last "
+                    "The cluster has dropped tombstones from the time of this node's long downtime. It keeps the last "
                             + kept.entries() + " entries of " + noun
                             + " that it wrote before, because no other node had confirmed them.",
                     "Any that were removed meanwhile are back: remove them again.");
@@ -67,7 +77,7 @@ final class SyncLog {
                     "merged " + noun,
                     "The " + noun + " of " + foreign.peer() + " (" + foreign.theirEntries()
                             + " entries) and those of this node (" + foreign.entries()
-                            + " entries) come from different clusters, and are merged.",
+                            + " entries) have different origins, and are merged. They are of different clusters, or a node has started alone with an empty disk.",
                     "If these are different environments, give each its own cluster-name and cookie.");
         } else {
             throw new UnhandledCaseException(notice);

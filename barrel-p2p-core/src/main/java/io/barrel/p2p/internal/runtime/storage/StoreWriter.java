@@ -156,13 +156,13 @@ public final class StoreWriter {
                 entries,
                 file -> problems.onSetAside(
                         file,
-                        "This node was down for longer than its cluster keeps tombstones, and has copied its "
+                        "The cluster has dropped tombstones from the time of this node's long downtime, so the node has copied its "
                                 + DurableStates.noun(stateName) + " afresh. It had " + entries.size()
                                 + " entries that the cluster does not have.",
                         "They were probably removed meanwhile; if not, import them from that file."));
     }
 
-    /** The same for a value that a merge with another cluster replaces. Those of one transaction share a file. */
+    /** The same for a value that a merge with another origin replaces. Those of one transaction share a file. */
     public void saveReplaced(String stateName, ReplicaEntry value) {
         List<ReplicaEntry> values = commits.pending().replaced.computeIfAbsent(stateName, name -> new ArrayList<>());
         values.add(value);
@@ -172,7 +172,7 @@ public final class StoreWriter {
                     values,
                     file -> problems.onSetAside(
                             file,
-                            "A merge with the data of another cluster has removed or overwritten " + values.size()
+                            "A merge with data of another origin (a different cluster, or a node that started alone with an empty disk) has removed or overwritten " + values.size()
                                     + " entries of " + DurableStates.noun(stateName) + ".",
                             "To restore them, import that file with overwrite."));
         }

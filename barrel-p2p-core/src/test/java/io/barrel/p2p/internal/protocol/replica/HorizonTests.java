@@ -107,6 +107,28 @@ class HorizonTests {
     }
 
     @Test
+    void whatOthersWroteAfterTheDowntimeStays() {
+        List<Node> nodes = removalDuringADowntime();
+        Node a = nodes.get(0);
+        net.run(LONG);
+        Node back = net.startApart("away", nodes.get(1).disk, 0);
+        Node writer = net.startApart("writer", Map.of(), 0);
+        net.run(WHILE);
+        writer.put("written after", "v");
+        writer.handle(new ReplicaInput.SyncWith(back.id));
+        net.run(WHILE);
+        net.stop(writer);
+        net.run(WHILE);
+        remove(a, "later");
+        net.run(LONG);
+        net.link(a, back);
+        net.run(WHILE);
+
+        assertThat(keys(a)).containsOnly("stays", "unconfirmed", "written after");
+        assertThat(setAside(back)).containsExactly("removed");
+    }
+
+    @Test
     void staleCopyGivesNothingToAPeerThatIsNoNeighbour() {
         List<Node> nodes = removalDuringADowntime();
         net.run(LONG);
@@ -270,7 +292,7 @@ class HorizonTests {
     void memberThatTheRosterHasDroppedCountsUntilItsTombstonesDoNotFit() {
         net.dataBytes = 600_000;
         Node a = start("a");
-        a.absent.onDead(ReplicaNet.node("away"), ReplicaNet.EPOCH + net.now);
+        a.absent.onGone(ReplicaNet.node("away"), ReplicaNet.EPOCH + net.now, false);
         a.absent.onUnlisted(ReplicaNet.node("away"), Long.MAX_VALUE);
         removeLongKeys(a, 0, 1_000);
         net.run(Duration.ofHours(2));
