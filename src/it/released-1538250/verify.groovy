@@ -1,4 +1,7 @@
 import groovy.xml.XmlSlurper
 
-def report = new XmlSlurper().parse(new File(basedir, 'target/surefire-reports/TEST-com.example.hotel.HotelTests.xml'))
-assert report.@tests == '8' && report.@failures == '0' && report.@errors == '0' && report.@skipped == '0'
+[HotelTests: '8', PoolTests: '1', PromiseTests: '9'].each { name, tests ->
+    def report = new XmlSlurper().parse(new File(basedir, "target/surefire-reports/TEST-com.example.hotel.${name}.xml"))
+    assert report.@tests == tests && report.@failures == '0' && report.@errors == '0' && report.@skipped == '0'
+}
+return true

@@ -77,7 +77,7 @@ public enum HostFeature {
             }
             case ICMP_PORT_UNREACHABLE -> reportsClosedPort();
             case BASH -> {
-                String script = "test -f '" + file + "' && hash base64 curl grep head tar";
+                String script = "test -f '" + file + "' && hash base64 curl grep head jq tar";
                 yield Command.isInstalled("bash")
                         && Command.of("bash").run(script).code() == 0;
             }
