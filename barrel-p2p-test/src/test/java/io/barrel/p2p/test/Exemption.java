@@ -4,12 +4,14 @@ package io.barrel.p2p.test;
 enum Exemption {
     /** Every disk that had a change was destroyed or has set it aside, and no hand-over was possible or reported. */
     LAST_COPY_GONE,
-    /** A node whose downtime or pause began before the horizon has set an entry aside. */
+    /** A node whose downtime or pause of over an hour began before the horizon has set an entry aside. */
     SET_ASIDE,
     /** A removed entry came back from a node that ran apart from those with the tombstone. */
     RAN_APART,
     /** It came back from a node that returned beside a new node, or beside one that was as outdated. */
     UNINFORMED_PEER,
+    /** It came back from a node that was down for an hour at most. */
+    SHORT_DOWNTIME,
     /** It came back from a copy of another lineage. */
     OTHER_LINEAGE,
     /** It came back from the node that wrote it, to which no peer had confirmed it. */

@@ -16,9 +16,6 @@ final class OutdatedCopies {
     /** Within this time after a pause, a node has read what waited for it. */
     private static final long UNREAD_MILLIS = 1_000;
 
-    /** After a downtime of at most this, a node keeps what the others lack. */
-    private static final long MERGED_DOWNTIME_MILLIS = 3_600_000;
-
     private final SimCluster cluster;
     private final AcknowledgedHistory record;
     private final List<DeployedNode> nodes;
@@ -88,8 +85,7 @@ final class OutdatedCopies {
         if (!node.isPaused() && !node.disk.knows(one.key) && !record.wasRequested(node.disk, one.key)) {
             return;
         }
-        boolean merges = one.early && cluster.protocols().trueMillis() - node.awaySince < MERGED_DOWNTIME_MILLIS;
-        if (node.serves() || node.awaySince >= one.end.retainedFrom() || merges) {
+        if (node.serves() || node.awaySince >= one.end.retainedFrom()) {
             one.exempt(Exemption.RAN_APART);
         } else if (record.history(one.key).stream()
                 .anyMatch(write ->
@@ -101,6 +97,9 @@ final class OutdatedCopies {
 
     /** A node has started or resumed. */
     void returns(DeployedNode node) {
+        if (!node.wasLongDown) {
+            missed.stream().filter(one -> one.node == node).forEach(one -> one.exempt(Exemption.SHORT_DOWNTIME));
+        }
         returned +=
                 missed.stream().filter(one -> one.node == node && isHeld(one)).count();
     }
