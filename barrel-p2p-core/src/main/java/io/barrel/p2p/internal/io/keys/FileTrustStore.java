@@ -4,7 +4,6 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.protocol.handshake.PinChange;
-import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Pin;
@@ -42,12 +41,6 @@ public final class FileTrustStore implements TrustStore {
 
     /** See {@link PinDirectory}. To write an index of so many pins takes about a millisecond. */
     private static final int APPEND_THRESHOLD = 1_000;
-
-    /** So many first-use pins of nodes that are no members stay, for nodes that return after days. */
-    static final int KEPT_DEPARTED = 256;
-
-    /** Pins are dropped in batches, because the index is rewritten each time, while a handshake waits. */
-    static final int PRUNE_BATCH = 32;
 
     private static final Comparator<Pin> NEWEST_FIRST =
             Comparator.comparing(Pin::addedAt).reversed().thenComparing(Pin::node);
@@ -213,50 +206,44 @@ public final class FileTrustStore implements TrustStore {
         if (!pins.containsKey(node)) {
             return false;
         }
-        drop(List.of(node));
+        try {
+            directory.remove(node, pins);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The pin of " + node + " could not be removed: " + e.getMessage(), e);
+        }
+        log.atInfo().log("The key of {} is not pinned any more", node);
         return true;
     }
 
     /**
-     * Frees a slot for a first-use pin by dropping the least recently seen such pins of nodes not in the roster. If the
-     * store is full, one of a dead or departed member may go. A pin by succession stays: it may continue an operator's.
+     * Frees a slot if the store is full, by dropping the least recently seen first-use pin of a node that is not in the
+     * roster, or else of a dead or departed member. A pin by succession stays: it may continue an operator's.
      *
-     * @throws UncheckedIOException if they could not be removed
+     * @throws UncheckedIOException if it could not be removed
      */
     public synchronized void prune(Roster roster) {
-        boolean full = pins.size() >= maxPins;
-        // A node that is alone may not know the members yet.
-        if (!full && (pins.size() < KEPT_DEPARTED + PRUNE_BATCH || roster.count(MemberStatus.ALIVE) <= 1)) {
+        if (pins.size() < maxPins) {
             return;
         }
-        List<NodeId> unlisted = firstUsePins(node -> roster.member(node).isEmpty());
-        if (unlisted.size() >= KEPT_DEPARTED + PRUNE_BATCH) {
-            drop(unlisted.subList(0, PRUNE_BATCH));
-        } else if (full) {
-            List<NodeId> gone = unlisted.isEmpty()
-                    ? firstUsePins(node -> roster.member(node)
-                            .filter(member -> member.status().isPresent())
-                            .isEmpty())
-                    : unlisted;
-            gone.stream().findFirst().map(List::of).ifPresent(this::drop);
+        Optional<NodeId> displaced = leastRecentlySeen(node -> roster.member(node).isEmpty())
+                .or(() -> leastRecentlySeen(node -> roster.member(node)
+                        .filter(member -> member.status().isPresent())
+                        .isEmpty()));
+        if (displaced.isPresent() && remove(displaced.get())) {
+            log.atWarn()
+                    .addKeyValue("peer", displaced.get())
+                    .log(
+                            "The trust store is full, so a new node displaces the pin of {}, and any key can take that"
+                                    + " name. Remove unused pins, or raise barrel.p2p.auth.max-pins",
+                            displaced.get());
         }
     }
 
-    private List<NodeId> firstUsePins(Predicate<NodeId> which) {
+    private Optional<NodeId> leastRecentlySeen(Predicate<NodeId> which) {
         return pins.values().stream()
                 .filter(pin -> pin.source() == Pin.Source.TOFU && which.test(pin.node()))
-                .sorted(Comparator.comparing(pin -> Objects.requireNonNullElse(pin.lastSeen(), pin.addedAt())))
-                .map(Pin::node)
-                .toList();
-    }
-
-    private void drop(List<NodeId> nodes) {
-        try {
-            directory.remove(nodes, pins);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The pins of " + nodes + " could not be removed: " + e.getMessage(), e);
-        }
-        log.atInfo().log("The keys of {} are not pinned any more", nodes);
+                .min(Comparator.comparing(pin -> Objects.requireNonNullElse(pin.lastSeen(), pin.addedAt())))
+                .map(Pin::node);
     }
 
     @Override

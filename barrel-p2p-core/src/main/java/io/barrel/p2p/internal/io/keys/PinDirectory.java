@@ -228,25 +228,22 @@ final class PinDirectory {
     }
 
     /**
-     * Removes pins, durably.
+     * Removes a pin, durably.
      *
-     * @param pins the current pins, from which they are taken unless this fails
+     * @param pins the current pins, from which it is taken unless this fails
      */
-    void remove(List<NodeId> nodes, Map<NodeId, Pin> pins) throws IOException {
-
-        for (NodeId node : nodes) {
-            recoverStaged(fileOf(node), pinned(node, pins));
-            files.delete(fileOf(node));
-        }
+    void remove(NodeId node, Map<NodeId, Pin> pins) throws IOException {
+        recoverStaged(fileOf(node), pinned(node, pins));
+        files.delete(fileOf(node));
         files.forceDirectory(index);
-        nodes.forEach(pins::remove);
+        pins.remove(node);
         try {
             save(pins.values());
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
-                    .addKeyValue("node", nodes.get(0))
-                    .log("The pin of {} is removed, but the index names it until it is written again", nodes.get(0));
+                    .addKeyValue("node", node)
+                    .log("The pin of {} is removed, but the index names it until it is written again", node);
         }
     }
 

@@ -680,9 +680,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         if (!none || !context.discovery.isConclusive()) {
             return ContactSearchResult.UNANSWERED;
         }
-        return allNodesListed || context.trust.pins().isEmpty()
-                ? ContactSearchResult.ALONE
-                : ContactSearchResult.NO_CONTACT;
+        return allNodesListed || context.trust.size() == 0 ? ContactSearchResult.ALONE : ContactSearchResult.NO_CONTACT;
     }
 
     private void onTimer(ProtocolTimer timer) {

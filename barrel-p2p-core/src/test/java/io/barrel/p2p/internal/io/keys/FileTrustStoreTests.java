@@ -23,6 +23,7 @@ import io.barrel.p2p.security.TrustStoreFullException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.LogCapture;
 import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,26 +92,33 @@ class FileTrustStoreTests {
     }
 
     @Test
-    void oldestFirstUsePinsOfNodesThatAreNoMembersAreDropped() {
-        FileTrustStore early = FileTrustStore.open(trusted, 1_000, at(0), new SecureFiles(), 32);
+    void pinsOfAbsentNodesStayUntilTheStoreIsFull() {
+        FileTrustStore store = FileTrustStore.open(trusted, 301, at(0), new SecureFiles(), 32);
         PublicKey key = key(1);
-        List<Pin> kept = new ArrayList<>(List.of(
-                early.pin(ORDERS, key, Pin.Source.TOFU),
-                early.pin(BILLING, key, Pin.Source.OPERATOR),
-                early.pin(SHOUTING, key, Pin.Source.SUCCESSION)));
-        for (int i = 0; i < FileTrustStore.PRUNE_BATCH; i++) {
-            early.pin(NodeId.of("old-" + i + "@host"), key, Pin.Source.TOFU);
-        }
-        FileTrustStore store = FileTrustStore.open(trusted, 1_000, at(1), new SecureFiles(), 32);
-        for (int i = 0; i < FileTrustStore.KEPT_DEPARTED; i++) {
-            kept.add(store.pin(NodeId.of("new-" + i + "@host"), key, Pin.Source.TOFU));
+        for (int i = 0; i < 300; i++) {
+            store.pin(NodeId.of("pod-" + i + "@host"), key, Pin.Source.TOFU);
         }
 
-        store.prune(new AliveMembers(List.of(NodeId.of("self@host"))));
-        assertThat(store.size()).as("while the node is alone").isEqualTo(kept.size() + FileTrustStore.PRUNE_BATCH);
         store.prune(new AliveMembers(List.of(NodeId.of("self@host"), ORDERS)));
 
-        assertThat(FileTrustStore.open(trusted, 1_000, at(2)).pins()).containsExactlyInAnyOrderElementsOf(kept);
+        assertThat(store.size()).isEqualTo(300);
+    }
+
+    @Test
+    void fullStoreDropsTheLeastRecentlySeenFirstUsePinOfAnAbsentNodeAndWarns() {
+        List<Pin> kept = new ArrayList<>(List.of(
+                open(0).pin(ORDERS, key(1), Pin.Source.TOFU),
+                open(0).pin(BILLING, key(1), Pin.Source.OPERATOR),
+                open(0).pin(SHOUTING, key(1), Pin.Source.SUCCESSION)));
+        open(1).pin(NodeId.of("old@host"), key(1), Pin.Source.TOFU);
+        kept.add(open(2).pin(NodeId.of("new@host"), key(1), Pin.Source.TOFU));
+
+        try (LogCapture log = new LogCapture("io.barrel.p2p.security.FileTrustStore")) {
+            FileTrustStore.open(trusted, 5, at(3)).prune(new AliveMembers(List.of(ORDERS)));
+
+            assertThat(log.warnings()).singleElement().asString().contains("old@host", "barrel.p2p.auth.max-pins");
+        }
+        assertThat(open(4).pins()).containsExactlyInAnyOrderElementsOf(kept);
     }
 
     private record AliveMembers(List<NodeId> nodes) implements Roster {
