@@ -153,7 +153,7 @@ public final class Capabilities implements Capability {
                 () -> running.get().map(NodeEngine::revocationsInForce).orElse(0),
                 notRunning);
 
-        this.conflicts = new NameConflicts();
+        this.conflicts = new NameConflicts(conflict -> shared.problems.found(ScopeConflictReporter.problem(conflict)));
         this.claims = new Claims(running::get);
         Leases leases = new Leases(
                 shared.options(LeaseConfig.class).orElse(LeaseConfig.DEFAULT),
@@ -207,7 +207,7 @@ public final class Capabilities implements Capability {
                 shards,
                 leaders,
                 claims,
-                new ScopeConflictReporter(conflicts),
+                new ScopeConflictReporter(conflicts, schedules::has),
                 schedules,
                 copies,
                 reminders,

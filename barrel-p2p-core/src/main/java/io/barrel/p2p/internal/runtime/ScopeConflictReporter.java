@@ -11,6 +11,7 @@ import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.NameConflict.Kind;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reports the claim groups this node does or may share with another application, by kind and name. On the loop. */
 final class ScopeConflictReporter implements Capability {
@@ -23,9 +24,11 @@ final class ScopeConflictReporter implements Capability {
             Map.entry("job:", Kind.JOB));
 
     private final NameConflicts conflicts;
+    private final Predicate<String> hasJob;
 
-    ScopeConflictReporter(NameConflicts conflicts) {
+    ScopeConflictReporter(NameConflicts conflicts, Predicate<String> hasJob) {
         this.conflicts = conflicts;
+        this.hasJob = hasJob;
     }
 
     @Override
@@ -49,6 +52,9 @@ final class ScopeConflictReporter implements Capability {
         if (kind == Kind.LOCK) {
             // A node takes part only while it uses the lock, and the conflict outlasts that.
             sharing.conflicts().forEach(application -> conflicts.report(kind, name, application));
+        } else if (kind == Kind.JOB && hasJob.test(name)) {
+            // If their recurrences differ, one application leaves the group and stands by.
+            conflicts.replace(kind, name, sharing.otherUsers());
         } else {
             conflicts.replace(kind, name, sharing.conflicts());
         }
@@ -60,7 +66,7 @@ final class ScopeConflictReporter implements Capability {
         problems.check(() -> conflicts.list().stream().map(ScopeConflictReporter::problem));
     }
 
-    private static Problem problem(NameConflict conflict) {
+    static Problem problem(NameConflict conflict) {
         String kind = conflict.kind().word();
         String other = conflict.application();
         Problem problem = ProblemCode.NAME_CONFLICT.warning(

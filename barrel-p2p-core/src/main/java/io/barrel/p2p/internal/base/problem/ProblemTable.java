@@ -95,6 +95,14 @@ final class ProblemTable {
         }
     }
 
+    synchronized void found(Problem problem) {
+        Entry entry = put(problem.key(), problem);
+        if (entry != null) {
+            entry.found = true;
+            logIfDue(entry);
+        }
+    }
+
     synchronized void record(Problem.Key key, LongFunction<Problem> describe) {
         Entry entry = subjects(key.code()).get(key);
         if (entry == null) {

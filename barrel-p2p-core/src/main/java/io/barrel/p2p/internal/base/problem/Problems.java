@@ -65,6 +65,15 @@ public final class Problems {
         table.flushLog();
     }
 
+    /**
+     * Logs at once what a check is about to find, because its cause or the node may be gone before the next poll. The
+     * problem ends with the first poll that does not find it.
+     */
+    public void found(Problem problem) {
+        table.found(problem);
+        table.flushLog();
+    }
+
     /** Ends a problem that was raised or recorded, if it has begun. */
     public void clear(ProblemCode code, @Nullable String subject) {
         table.clear(new Problem.Key(code, subject));
@@ -90,7 +99,8 @@ public final class Problems {
 
     /**
      * Adds a check, whose problems last while it finds them. It must be cheap and not block: it is polled off the loop
-     * every few seconds and by {@link #current}, also on a stopped node. Checks never run concurrently.
+     * every few seconds and by {@link #current}, also on a stopped node. Checks never run concurrently. If the
+     * moment at which a problem begins is known, also call {@link #found} then.
      */
     public void check(Supplier<Stream<Problem>> check) {
         check(Duration.ZERO, check);

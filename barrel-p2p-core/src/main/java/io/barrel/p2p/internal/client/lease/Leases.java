@@ -258,6 +258,7 @@ public final class Leases implements Capability {
     public void onNotice(StateNotice notice) {
         if (notice instanceof MixedGuarantees mixed) {
             withoutLease.compute(mixed.group(), (group, before) -> mixed.bestEffort());
+            mixedGuarantees().forEach(problems::found);
         }
     }
 

@@ -62,6 +62,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -94,6 +95,7 @@ public final class RemindersClient implements Reminders, Capability {
 
     private final RunMeters meters;
 
+    private volatile Consumer<Problem> onProblem = problem -> {};
     private volatile boolean paused;
     private volatile boolean handles = true;
 
@@ -385,6 +387,7 @@ public final class RemindersClient implements Reminders, Capability {
 
     @Override
     public void registerChecks(Problems problems) {
+        onProblem = problems::found;
         problems.check(this::failedRecurrences);
     }
 
@@ -487,6 +490,7 @@ public final class RemindersClient implements Reminders, Capability {
             submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null));
             if (topic != null) {
                 topic.failedPlan = new TopicHandler.FailedPlan(request.name(), definition.recurrence(), e);
+                failedRecurrences().forEach(onProblem);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client.schedule;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
@@ -44,6 +45,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -67,6 +69,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
     private final Object limitLock = new Object();
     private RunLimit limit = RunLimit.NONE;
+    private volatile Consumer<Problem> onProblem = problem -> {};
     private volatile boolean enabled = true;
     private volatile @Nullable Executor executor;
     private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
@@ -227,8 +230,14 @@ public final class SchedulesClient implements Schedules, Capability {
         reader = newReader;
     }
 
+    /** Whether the application on this node has that job. */
+    public boolean has(String job) {
+        return jobs.containsKey(job);
+    }
+
     @Override
     public void registerChecks(Problems problems) {
+        onProblem = problems::found;
         problems.check(() -> jobs.values().stream().flatMap(DeclaredJob::problems));
     }
 
@@ -353,6 +362,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private void computePlan(ScheduleNotice.PlanRequested request) {
         DeclaredJob job = jobs.get(request.job());
         TickPlan plan = job == null ? null : job.plan(request, reader);
+        Stream.ofNullable(job).flatMap(DeclaredJob::problems).forEach(onProblem);
         submit(new ScheduleCommand.Planned(request.job(), request.after(), plan));
     }
 

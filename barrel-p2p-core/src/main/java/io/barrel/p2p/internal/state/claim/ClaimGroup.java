@@ -28,6 +28,9 @@ final class ClaimGroup {
     /** Claims of departed members whose seats have later holders. No review reads them, unless their member returns. */
     private final Map<NodeId, ClaimEntry> superseded = new HashMap<>();
 
+    /** The last claims of running nodes that have withdrawn from a name conflict, while the group has participants. */
+    private final Map<NodeId, ClaimEntry> withdrawn = new HashMap<>();
+
     /** Of all claims, those of the nodes that share the name with this one, even if they are gone. */
     private final Map<NodeId, ClaimEntry> shared = new TreeMap<>();
 
@@ -64,7 +67,15 @@ final class ClaimGroup {
         ClaimEntry other = claims.get(entry.owner());
         if (other != null && isSameSubject(other, entry)) {
             claims.remove(entry.owner());
+            if (NameSharing.isConflict(localScope, other.party().scope())) {
+                withdrawn.put(entry.owner(), other);
+            }
         }
+    }
+
+    /** Whether a change of a member matters although it has no claim here. */
+    boolean hasWithdrawn(NodeId member) {
+        return withdrawn.containsKey(member);
     }
 
     /** Has the next review read the claim of a member, even if it was superseded. */
@@ -166,7 +177,10 @@ final class ClaimGroup {
                 .filter(claimEntry -> isLive.test(claimEntry.entry()))
                 .map(ClaimEntry::party)
                 .toList();
-        return NameSharing.of(self, localScope, parties, scopes);
+        withdrawn.values().removeIf(last -> claims.isEmpty() || !isLive.test(last.entry()));
+        List<Scope> former =
+                withdrawn.values().stream().map(last -> last.party().scope()).toList();
+        return NameSharing.of(self, localScope, parties, scopes, former);
     }
 
     private static void keepGreatest(@Nullable Fence[] seats, int seat, Fence fence) {

@@ -5,6 +5,7 @@ import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -15,11 +16,14 @@ import java.util.TreeSet;
  * @param conflicts the other applications that share it with this node, which takes part, because neither has a scope
  * @param unknown the nodes that share it with this one, which takes part and has a scope, because their application is
  *     not known
+ * @param otherUsers as {@code conflicts}, but whether or not this node takes part, and including the applications of
+ *     nodes that have withdrawn and still run
  */
-public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<NodeId> unknown) {
+public record NameSharing(
+        boolean usedWithoutScope, Set<String> conflicts, Set<NodeId> unknown, Set<String> otherUsers) {
 
     /** That of a group without participants, and of any group on a node without scope and application. */
-    static final NameSharing NONE = new NameSharing(false, Set.of(), Set.of());
+    static final NameSharing NONE = new NameSharing(false, Set.of(), Set.of(), Set.of());
 
     /** The sharing of a group has changed. */
     public record Changed(String group, NameSharing sharing) implements StateNotice {}
@@ -28,9 +32,12 @@ public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<N
     record ScopedParticipant(NodeId node, Scope scope) {}
 
     /** Computes it for a node with that scope. */
-    static NameSharing of(NodeId self, Scope local, Collection<ScopedParticipant> parties, Set<Scope> scopes) {
+    static NameSharing of(
+            NodeId self, Scope local, Collection<ScopedParticipant> parties, Set<Scope> scopes, List<Scope> withdrawn) {
         boolean participates = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;
+        Set<String> others = new TreeSet<>();
+        withdrawn.forEach(scope -> others.add(scope.application().orElseThrow()));
         Set<String> conflicts = new TreeSet<>();
         Set<NodeId> unknown = new TreeSet<>();
         for (ScopedParticipant party : parties) {
@@ -42,7 +49,8 @@ public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<N
             if (!shares(local, scope, scopes)) {
                 continue;
             }
-            if (participates && local.name().isEmpty() && local.isOtherApplication(scope)) {
+            if (isConflict(local, scope)) {
+                others.add(scope.application().orElseThrow());
                 conflicts.add(scope.application().orElseThrow());
             } else if (participates
                     && local.name().isPresent()
@@ -51,7 +59,15 @@ public record NameSharing(boolean usedWithoutScope, Set<String> conflicts, Set<N
             }
         }
         return new NameSharing(
-                withoutScope, Collections.unmodifiableSet(conflicts), Collections.unmodifiableSet(unknown));
+                withoutScope,
+                participates ? Collections.unmodifiableSet(conflicts) : Set.of(),
+                Collections.unmodifiableSet(unknown),
+                Collections.unmodifiableSet(others));
+    }
+
+    /** Whether two nodes run different applications, and neither has a scope. */
+    static boolean isConflict(Scope one, Scope other) {
+        return one.name().isEmpty() && other.name().isEmpty() && one.isOtherApplication(other);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +28,18 @@ public final class NameConflicts {
 
     private final Set<NodeId> unknown = new HashSet<>();
 
+    private final Consumer<NameConflict> onFound;
+
+    /** Passes each conflict to {@code onFound} when it begins, on the thread that reports it. */
+    public NameConflicts(Consumer<NameConflict> onFound) {
+        this.onFound = onFound;
+    }
+
     /** Another application uses that name too. */
     public synchronized void report(Kind kind, String name, String application) {
-        if (known.size() < MAX_CONFLICTS) {
-            known.add(new NameConflict(kind, name, application));
+        NameConflict conflict = new NameConflict(kind, name, application);
+        if (known.size() < MAX_CONFLICTS && known.add(conflict)) {
+            onFound.accept(conflict);
         }
     }
 

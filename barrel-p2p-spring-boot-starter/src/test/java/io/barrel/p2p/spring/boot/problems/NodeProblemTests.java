@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.schedule.Recurrence;
 import java.time.Duration;
+import java.util.List;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -84,6 +86,24 @@ class NodeProblemTests extends ProblemRows {
             b.start(scope).node().leaders().campaign("cleanup");
             a.start(scope).node().leaders().campaign("cleanup");
         });
+    }
+
+    @Row(ProblemCode.NAME_CONFLICT)
+    void twoApplicationsGiveOneJobDifferentTimes() {
+        Instance a = cluster.start("a");
+        Instance b = cluster.start("b", "spring.application.name=billing");
+        a.node().schedules().schedule("cleanup", Recurrence.every(Duration.ofSeconds(2)), run -> {});
+        absentOn(b);
+
+        b.node().schedules().schedule("cleanup", Recurrence.every(Duration.ofSeconds(3)), run -> {});
+
+        begins("warning", "cleanup");
+        assertThat(a.problems()).singleElement().asString().contains("name_conflict", "billing");
+        assertThat(List.of(a, b)).allMatch(each -> each.node().nameConflicts().size() == 1);
+        endsAfter("barrel.p2p.scope=application", () -> a.start("barrel.p2p.scope=application")
+                .node()
+                .schedules()
+                .schedule("cleanup", Recurrence.every(Duration.ofSeconds(2)), run -> {}));
     }
 
     @Row(ProblemCode.EVICTIONS_LOCAL)
