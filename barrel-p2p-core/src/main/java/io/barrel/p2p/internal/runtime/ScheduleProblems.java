@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -21,6 +22,9 @@ final class ScheduleProblems {
 
     /** Lets the only node that has a job restart. */
     private static final Duration UNATTENDED_GRACE_PERIOD = Duration.ofSeconds(30);
+
+    /** Lets an ordinary burst drain, and names the cause before reminders count as overdue. */
+    private static final long DELAY_MILLIS = 30_000;
 
     private final Supplier<Optional<NodeEngine>> running;
     private final SchedulesClient schedules;
@@ -36,6 +40,7 @@ final class ScheduleProblems {
     void register(Problems problems) {
         problems.check(() -> schedules.jobs().stream().flatMap(this::ofRuns));
         problems.check(UNATTENDED_GRACE_PERIOD, this::unattended);
+        problems.check(this::delayed);
         problems.scan(Duration.ZERO, reminders::size, this::failed);
         problems.scan(Problem.GRACE_PERIOD, reminders::size, this::overdue);
     }
@@ -87,6 +92,16 @@ final class ScheduleProblems {
                         "No node has the code of this job, so it does not run.",
                         "Start a node that has it. If it was removed from the code, delete it in the console or with"
                                 + " DELETE /actuator/p2p/schedules/{job}; otherwise it is forgotten after 7 days."));
+    }
+
+    private Stream<Problem> delayed() {
+        return running.get().stream()
+                .filter(node -> node.state(ScheduleReplica.NAME, ScheduleReplica.class).heldUpSince() <= node.now() - DELAY_MILLIS)
+                .map(node -> ProblemCode.RUNS_DELAYED.warning(
+                        null,
+                        "An exactlyOnce job or reminder has waited for over 30 s for other such runs to end.",
+                        "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, with a connection in the pool for each"
+                                + " run, or make the runs shorter."));
     }
 
     private Stream<Problem> failed() {

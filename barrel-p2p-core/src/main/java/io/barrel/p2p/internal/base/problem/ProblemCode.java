@@ -68,6 +68,7 @@ public enum ProblemCode {
     JOB_UNATTENDED("schedules"),
     REMINDERS_FAILED("reminders"),
     REMINDERS_OVERDUE("reminders"),
+    RUNS_DELAYED("database"),
     EVENTS_DROPPED("events"),
     LOCK_ORPHANED("locks"),
     LEASE_UNAVAILABLE("leaders"),

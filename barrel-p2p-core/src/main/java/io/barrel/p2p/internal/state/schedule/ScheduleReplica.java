@@ -95,6 +95,7 @@ public final class ScheduleReplica implements DurableState {
     private long now;
     private long wakeAt = Long.MAX_VALUE;
     private boolean suspended;
+    private volatile long heldUpSince = Long.MAX_VALUE;
 
     /** Creates a replica that knows no jobs and no reminders yet. */
     public ScheduleReplica(
@@ -153,6 +154,11 @@ public final class ScheduleReplica implements DurableState {
     /** The jobs. Any thread. */
     public ScheduleView view() {
         return view;
+    }
+
+    /** The earliest {@link TaskRunner#heldUpSince} of the jobs and all topics. Any thread. */
+    public long heldUpSince() {
+        return heldUpSince;
     }
 
     /** The reminders. Any thread. */
@@ -334,6 +340,7 @@ public final class ScheduleReplica implements DurableState {
         }
         List<TaskRunner> all = new ArrayList<>(reminders.taskRunners());
         all.add(scheduler.taskRunner());
+        heldUpSince = all.stream().mapToLong(TaskRunner::heldUpSince).min().orElseThrow();
         if (drainer.check(all, now)) {
             effects.emit(new StateOutput.Notify(new ScheduleNotice.Retired()));
         }

@@ -69,6 +69,13 @@ public final class LocalRuns {
         return !quotas.limited.areAllAbandoned() || !isTopicLimited();
     }
 
+    /** Whether the resource is there, but other runs take all of it that runs of this topic may have. */
+    boolean isAtLimit() {
+        return (topic.equals(ScheduleCodec.JOBS) || isTopicLimited())
+                && quotas.limit.max() > 0
+                && quotas.limited.free(limited.size()) <= 0;
+    }
+
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
     boolean hasCapacityFor(String job) {
         return freeThreads() + (reserved.contains(job) ? 1 : 0) > 0

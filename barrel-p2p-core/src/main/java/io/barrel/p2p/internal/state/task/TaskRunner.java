@@ -7,7 +7,9 @@ import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,7 +37,9 @@ public final class TaskRunner {
     private final AttemptFailover failover;
     private final Planner planner;
     private final Consumer<StateOutput> outputs;
-    private final Set<String> waiting = new LinkedHashSet<>();
+    /** Since when each task waits for a thread or the {@link RunLimit}, the earliest first. */
+    private final Map<String, Long> waiting = new LinkedHashMap<>();
+
     private long incarnation;
     private long now;
 
@@ -143,7 +147,7 @@ public final class TaskRunner {
     /** Removes and returns the waiting tasks for which there is a thread now. */
     public Set<String> pollWaiting() {
         Set<String> taken = new LinkedHashSet<>();
-        Iterator<String> next = waiting.iterator();
+        Iterator<String> next = waiting.keySet().iterator();
         while (taken.size() < runs.freeThreads() && next.hasNext()) {
             String name = next.next();
             if (runs.hasCapacityFor(name)) {
@@ -152,6 +156,18 @@ public final class TaskRunner {
             }
         }
         return taken;
+    }
+
+    /** Since when the {@link RunLimit} holds a task up, by the monotonic clock; {@link Long#MAX_VALUE} if none. */
+    public long heldUpSince() {
+        if (runs.isAtLimit()) {
+            for (Map.Entry<String, Long> task : waiting.entrySet()) {
+                if (runs.isLimited(task.getKey()) && !runs.hasThread(task.getKey())) {
+                    return task.getValue();
+                }
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Enforces the deadlines of the local run, and replicates its result once it has one. */
@@ -388,7 +404,7 @@ public final class TaskRunner {
         }
         boolean hasCapacity = runs.hasCapacityFor(task.name);
         if (!hasCapacity) {
-            waiting.add(task.name);
+            waiting.putIfAbsent(task.name, now);
         }
         return hasCapacity;
     }

@@ -38,8 +38,8 @@ final class JdbcExactlyOnceConfiguration {
     }
 
     @Bean
-    RunAdmission p2pRunAdmission(RunRecords records, BarrelP2p node) {
-        return new RunAdmission(records, ((SchedulesClient) node.schedules())::limitRuns);
+    RunAdmission p2pRunAdmission(RunRecords records, BarrelP2p node, JdbcProperties properties) {
+        return new RunAdmission(records, properties.exactlyOnce().maxConcurrentRuns(), ((SchedulesClient) node.schedules())::limitRuns);
     }
 
     @Bean

@@ -72,14 +72,19 @@ public record JdbcProperties(
      *
      * @param enabled Whether to record exactlyOnce runs in table p2p_run.
      * @param retention How long runs are recorded. A later duplicate is not detected.
+     * @param maxConcurrentRuns Maximum concurrent exactlyOnce runs on a node. By default, the pool size decides.
      */
     public record ExactlyOnce(
             @DefaultValue("true") boolean enabled,
-            @DefaultValue("14d") Duration retention) {
+            @DefaultValue("14d") Duration retention,
+            @Nullable Integer maxConcurrentRuns) {
 
         /** Checks the bounds. */
         public ExactlyOnce {
             ConfigChecks.range("jdbc.exactly-once.retention", retention, Duration.ofMinutes(1), Duration.ofDays(3_650));
+            if (maxConcurrentRuns != null) {
+                ConfigChecks.range("jdbc.exactly-once.max-concurrent-runs", maxConcurrentRuns, 1, 10_000);
+            }
         }
     }
 

@@ -30,7 +30,7 @@ final class ExactlyOnceJob implements Job {
         this.records = records;
         this.admission = admission;
         this.transaction = transaction;
-        this.routing = records.newRouting();
+        this.routing = records.newRouting(admission.hasSpareConnection());
         // Hibernate's statements cannot be watched.
         if (!transaction.isJdbc() && (transaction.isMultiTenant() || routing.mayHaveTenants())) {
             reportMisrouted("If it selects another, its writes still go to the default one.");

@@ -10,10 +10,13 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.p2p.spring.boot.schedule.P2pReminders;
+import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** The problems of jobs, reminders, elections and shards. */
@@ -165,5 +168,47 @@ class WorkProblemTests extends ProblemRows {
         endsAfter(
                 "Start a node that handles this topic",
                 () -> cluster.start("b").node().reminders().handle("letters", run -> {}));
+    }
+
+    static class Refunds {
+
+        final Semaphore entered = new Semaphore(0);
+
+        @ReminderListener(topic = "refunds", exactlyOnce = true)
+        void refund(String order) throws InterruptedException {
+            entered.release();
+            new CountDownLatch(1).await();
+        }
+    }
+
+    @Row(ProblemCode.RUNS_DELAYED)
+    void longRunTakesTheLimit() throws InterruptedException {
+        String limit = "barrel.p2p.jdbc.exactly-once.max-concurrent-runs";
+        Instance a = cluster.add("a")
+                .database(cluster.newDatabase())
+                .sources(Refunds.class)
+                .jobThreads(Executors.newCachedThreadPool())
+                .start(limit + "=1");
+        absentOn(a);
+        refund(a, "first");
+        cluster.advance(Duration.ofSeconds(40));
+        assertThat(a.bean(Refunds.class).entered.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(a.problems()).as("while no run waits").isEmpty();
+
+        refund(a, "second");
+        cluster.advance(Duration.ofSeconds(25));
+        assertThat(a.problems()).as("after a short wait").isEmpty();
+
+        begins("warning", null);
+        endsAfter(limit, () -> {
+            a.crash();
+            a.jobThreads(Executors.newCachedThreadPool()).start(limit + "=3");
+        });
+        assertThat(a.bean(Refunds.class).entered.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
+        a.crash();
+    }
+
+    private void refund(Instance instance, String order) {
+        cluster.join(instance.bean(P2pReminders.class).schedule("refunds", order, Reminder.in(Duration.ZERO), order));
     }
 }

@@ -67,7 +67,7 @@ class ExactlyOnceJobIT {
             jdbc = new JdbcTemplate(source);
             jdbc.execute("create table effect (name varchar(20))");
             records = new RunRecords(database, Scope.NONE, Duration.ofDays(1));
-            admission = new RunAdmission(records, limit -> limits.add(limit.max()));
+            admission = new RunAdmission(records, null, limit -> limits.add(limit.max()));
             admission.limitTopic("t");
             open.add(0, admission);
             transaction = new RunTransaction(new JdbcTransactionManager(source), TransactionDefinition.withDefaults());
@@ -245,17 +245,32 @@ class ExactlyOnceJobIT {
         source.setUrl(url);
 
         await().atMost(LONG_AWAIT_TIMEOUT)
-                .untilAsserted(() -> assertThat(app.limits).containsExactly(Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
+                .untilAsserted(() -> assertThat(app.limits).containsExactly(2, 0, 2));
         app.assertRetryHasTheOnlyEffect();
     }
 
     @Test
-    void runsTakeHalfOfThePoolAndOneMayAlwaysStart() {
-        Map.of(2, 1, 6, 2, 10, 5).forEach((size, runs) -> {
+    void runsTakeHalfOfThePoolAndTwoMayStartFromFiveConnections() {
+        Map.of(2, 1, 4, 1, 5, 2, 6, 2, 7, 3, 10, 5).forEach((size, runs) -> {
             HikariDataSource pool = pool(TestDatabase.H2.newDatabase());
             pool.setMaximumPoolSize(size);
             assertThat(new App(new LazyConnectionDataSourceProxy(pool)).limits).containsExactly(runs);
         });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void poolThatAWrapperHidesAdmitsTwoRunsAndSaysSo(CapturedOutput output) {
+        App app = new App(new DelegatingDataSource(pool(TestDatabase.H2.newDatabase())) {
+            @Override
+            public <T> T unwrap(Class<T> type) throws SQLException {
+                throw new SQLException("not a wrapper");
+            }
+        });
+        app.admission.limitJob("report");
+
+        assertThat(app.limits).containsOnly(2);
+        assertThat(output).containsOnlyOnce("barrel.p2p.jdbc.exactly-once.max-concurrent-runs");
     }
 
     @Test
@@ -312,7 +327,7 @@ class ExactlyOnceJobIT {
     void methodThatSelectsATenantsDatabaseFails(TestDatabase server) throws Exception {
         App app = new App(routingTo(server.newDatabase(), server.newDatabase()));
 
-        assertThat(app.records.newRouting().mayHaveTenants()).isTrue();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         assertTenantIsRefused(app);
     }
 
@@ -340,7 +355,7 @@ class ExactlyOnceJobIT {
         app.run(() -> withOther(() -> app.jdbc.execute("select * from effect")));
 
         assertThat(app.records.misrouted()).isEmpty();
-        assertThat(app.records.newRouting().mayHaveTenants()).isFalse();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isFalse();
     }
 
     @Test
@@ -350,7 +365,7 @@ class ExactlyOnceJobIT {
         assertThatThrownBy(() -> app.run(() -> withOther(() -> app.write("of the tenant"))))
                 .hasMessageContaining("Cannot tell");
 
-        assertThat(app.records.newRouting().mayHaveTenants()).isTrue();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         app.assertRetryHasTheOnlyEffect();
     }
 

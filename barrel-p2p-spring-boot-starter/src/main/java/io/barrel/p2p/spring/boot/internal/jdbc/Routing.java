@@ -53,12 +53,12 @@ public final class Routing {
     private final Set<DataSource> replicas =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    /** Needs a connection, and a thread without a tenant. */
-    Routing(DataSource dataSource, Dialect dialect) {
+    /** Needs a connection, and a thread without a tenant. A sample takes a second connection during a run. */
+    Routing(DataSource dataSource, Dialect dialect, boolean maySample) {
         this.dataSource = dataSource;
         this.dialect = dialect;
         this.router = routerOf(dataSource);
-        this.samples = new AtomicInteger(isKnown(dataSource) || RunAdmission.maxRuns(dataSource) == 1 ? 0 : SAMPLES);
+        this.samples = new AtomicInteger(isKnown(dataSource) || !maySample ? 0 : SAMPLES);
         try (Connection connection = dataSource.getConnection()) {
             this.home = location(connection);
         } catch (SQLException e) {

@@ -13,10 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Tells the node how many runs with {@code exactlyOnce} it may begin: as many as the pool can spare, and none from a
- * failure of the database until it takes a write again. Any thread.
+ * Tells the node how many runs with {@code exactlyOnce} it may begin: as configured, or as many as the pool can spare, and
+ * none from a failure of the database until it takes a write again. Any thread.
  */
 public final class RunAdmission implements AutoCloseable {
 
@@ -32,6 +33,9 @@ public final class RunAdmission implements AutoCloseable {
     /** Two connections for the store and the leases, and two for the application. */
     private static final int RESERVED = 4;
 
+    /** So that one long run does not hold up all others. Release 3 documented a pool of five for two runs. */
+    private static final int CAREFUL_RUNS = 2;
+
     /** How long a stop waits for a run to get its connection. */
     private static final long STOP_MILLIS = 1_000;
 
@@ -43,12 +47,14 @@ public final class RunAdmission implements AutoCloseable {
     private final Set<String> jobs = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
     private final Set<Thread> waiting = new HashSet<>();
-    private int max;
+    private final SingletonSupplier<Integer> maxRuns;
     private boolean closed;
     private volatile @Nullable String failure;
 
-    public RunAdmission(RunRecords records, Consumer<RunLimit> node) {
+    /** Admits up to {@code configured} runs at once; if that is null, the size of the pool decides. */
+    public RunAdmission(RunRecords records, @Nullable Integer configured, Consumer<RunLimit> node) {
         this.records = records;
+        this.maxRuns = new SingletonSupplier<>(configured, this::defaultMaxRuns);
         this.node = node;
     }
 
@@ -62,28 +68,47 @@ public final class RunAdmission implements AutoCloseable {
 
     private void add(Set<String> names, String name) {
         names.add(name);
-        max = maxRuns(records.dataSource());
         publish();
     }
 
-    /** At most half of the pool, because a run may take a second connection. Unlimited if its size is unknown. */
-    static int maxRuns(DataSource dataSource) {
+    /** At most half of the pool, because a run may take a second connection. */
+    private int defaultMaxRuns() {
+        int size = poolSize(records.dataSource());
+        if (size == 0) {
+            log.atInfo()
+                    .log(
+                            "The size of the connection pool is unknown, so {} exactlyOnce methods may run at once. For"
+                                    + " more, set barrel.p2p.jdbc.exactly-once.max-concurrent-runs",
+                            CAREFUL_RUNS);
+            return CAREFUL_RUNS;
+        }
+        return size <= RESERVED ? 1 : Math.max(CAREFUL_RUNS, Math.min(size / 2, size - RESERVED));
+    }
+
+    /** Whether a run may borrow a second connection for a moment, as far as the size of the pool tells. */
+    public boolean hasSpareConnection() {
+        int size = poolSize(records.dataSource());
+        return size == 0 || size >= maxRuns.obtain() + RESERVED;
+    }
+
+    /** 0 if it is unknown. */
+    private static int poolSize(DataSource dataSource) {
         for (Map.Entry<String, String> known : POOLS.entrySet()) {
             try {
                 Class<?> type = ClassUtils.forName(known.getKey(), null);
                 Object pool = type.isInstance(dataSource) ? dataSource : dataSource.unwrap(type);
                 if (pool != null && type.getMethod(known.getValue()).invoke(pool) instanceof Integer size && size > 0) {
-                    return Math.max(1, Math.min(size / 2, size - RESERVED));
+                    return size;
                 }
             } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
                 log.atTrace().setCause(e).log("The pool is no {}", known.getKey());
             }
         }
-        return Integer.MAX_VALUE;
+        return 0;
     }
 
     private void publish() {
-        node.accept(new RunLimit(jobs, topics, failure == null && !closed ? max : 0));
+        node.accept(new RunLimit(jobs, topics, failure == null && !closed ? maxRuns.obtain() : 0));
     }
 
     /** Why no run may begin; null if they may. */

@@ -74,9 +74,9 @@ public final class RunRecords implements MeterBinder {
         return new Status(duplicates.sum());
     }
 
-    /** Examines the data source for one method. Needs a connection. */
-    public Routing newRouting() {
-        return new Routing(dataSource, database.dialect());
+    /** Examines the data source for one method. Needs a connection, and with {@code maySample} two in a run. */
+    public Routing newRouting(boolean maySample) {
+        return new Routing(dataSource, database.dialect(), maySample);
     }
 
     /** Reports that the transaction of a method cannot follow its tenant. */
