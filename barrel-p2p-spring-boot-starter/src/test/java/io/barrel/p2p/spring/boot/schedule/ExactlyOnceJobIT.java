@@ -15,6 +15,7 @@ import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.jdbc.Login;
 import io.barrel.p2p.spring.boot.jdbc.PostgresServer;
 import io.barrel.p2p.spring.boot.jdbc.TcpProxy;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
@@ -391,19 +392,20 @@ class ExactlyOnceJobIT {
         assertThat(app.limits).doesNotContain(0);
     }
 
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void runsWaitForThePrivilegeToUpdate(CapturedOutput output) throws Exception {
-        String url = TestDatabase.H2.newDatabase();
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "POSTGRESQL", "MYSQL"})
+    void runsNeedOnlyThePrivilegesToSelectAndInsert(TestDatabase server) throws Exception {
+        String url = server.newDatabase();
         DriverManagerDataSource source = new DriverManagerDataSource(url);
         App app = new App(source);
-        app.jdbc.execute("create user app password ''; grant select, insert, delete on p2p_run, effect to app");
-        source.setUrl(url.substring(0, url.indexOf(';')) + ";USER=app");
+        Login login = Login.create(url);
+        login.grant("select, insert", "effect");
+        login.grant("select", "p2p_run");
+        source.setUrl(login.url());
 
         assertThatThrownBy(() -> app.run(() -> app.write("early"))).isInstanceOf(RunNotStartedException.class);
-        assertThat(app.admission.failure()).contains("update p2p_run");
-        assertThat(output).containsPattern("WARN.*could not start");
-        new JdbcTemplate(pool(url)).execute("grant update on p2p_run to app");
+        assertThat(app.admission.failure()).contains("p2p_run");
+        login.grant("insert", "p2p_run");
 
         await().atMost(LONG_AWAIT_TIMEOUT).until(() -> app.admission.failure() == null);
         app.assertRetryHasTheOnlyEffect();

@@ -51,6 +51,14 @@ public enum Dialect {
                         || String.valueOf(cause.getMessage()).contains("read-only"));
     }
 
+    /** Whether a statement was refused for its access or syntax. Without the right to a schema, a table is unknown. */
+    static boolean isDenied(Throwable failure) {
+        String h2NotEnoughRights = "90096";
+        return failure.getCause() instanceof SQLException cause
+                && (String.valueOf(cause.getSQLState()).startsWith("42")
+                        || h2NotEnoughRights.equals(cause.getSQLState()));
+    }
+
     /** Whether PostgreSQL warns that it has committed without waiting for its synchronous standby. */
     static boolean isCancelledCommit(@Nullable SQLWarning warnings) {
         // The warning has no SQL state of its own, and its text may be translated.

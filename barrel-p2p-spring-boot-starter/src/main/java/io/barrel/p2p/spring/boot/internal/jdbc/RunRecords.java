@@ -38,7 +38,6 @@ public final class RunRecords implements MeterBinder {
     private final Scope scope;
     private final LongAdder duplicates = new LongAdder();
     private final Map<String, String> misrouted = new ConcurrentHashMap<>();
-    private volatile boolean mayUpdate;
 
     /**
      * What this node has done since the application started.
@@ -91,19 +90,12 @@ public final class RunRecords implements MeterBinder {
 
     /** Throws unless the table can be written. */
     void probe() {
-        RunKey key = RunKey.ofProbe();
-        table.confirm(key);
-        table.insertOrGetScope(key);
-        table.delete(key, 0);
+        table.insertOrGetScope(RunKey.ofProbe());
     }
 
     /** Prepares the record of an attempt. Called before its transaction begins: it may use a connection. */
     public Entry prepare(Occurrence occurrence) {
-        if (!mayUpdate) {
-            // A missing privilege would otherwise show after the method, and use up its attempts.
-            table.confirm(RunKey.ofProbe());
-            mayUpdate = true;
-        }
+        table.prepare();
         String topic = occurrence.topic();
         if (topic == null) {
             return new Entry(RunKey.ofJob(scopeOf(occurrence), occurrence));

@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The statements of the table {@code p2p_run}. Times are those of the database's clock. Any thread. */
 final class RunTable {
@@ -22,9 +26,14 @@ final class RunTable {
 
     private static final String TABLE = "p2p_run";
 
+    private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
+
     private final Database database;
     private final Duration retention;
     private final Duration lockWait;
+
+    /** Whether rows begin as {@link #UNFINISHED}. Found out by the first {@link #prepare}. */
+    private final SingletonSupplier<Boolean> marksUnfinished = SingletonSupplier.of(this::canMarkUnfinished);
 
     /**
      * Creates an accessor without a connection.
@@ -36,6 +45,33 @@ final class RunTable {
         this.database = database;
         this.retention = retention;
         this.lockWait = lockWait;
+    }
+
+    /** Called before a transaction begins: it may use a connection. */
+    void prepare() {
+        marksUnfinished.obtain();
+    }
+
+    /** Release 3 needed no {@code UPDATE} privilege, so a user may lack it. */
+    private boolean canMarkUnfinished() {
+        if (database.dialect() == Dialect.POSTGRESQL) {
+            return false;
+        }
+        try {
+            database.autoCommit(jdbc -> markFinished(jdbc, RunKey.ofProbe(), 0));
+            return true;
+        } catch (DataAccessException e) {
+            if (!Dialect.isDenied(e)) {
+                throw e;
+            }
+            // Throws if more than that privilege is missing.
+            confirm(RunKey.ofProbe());
+            log.atInfo()
+                    .log(
+                            "Without the UPDATE privilege on {}, a run that is killed after an implicit commit is not repeated",
+                            database.sql(TABLE));
+            return false;
+        }
     }
 
     /**
@@ -64,7 +100,7 @@ final class RunTable {
             jdbc.setQueryTimeout((int) lockWait.toSeconds());
         }
 
-        if (database.dialect() == Dialect.POSTGRESQL) {
+        if (!marksUnfinished.obtain()) {
             return insert(jdbc, key, key.text(), writer);
         }
         if (insert(jdbc, key, UNFINISHED, writer)) {
@@ -109,6 +145,14 @@ final class RunTable {
             }
             return true;
         }
+        if (marksUnfinished.obtain()) {
+            return markFinished(jdbc, key, writer);
+        }
+        String sql = database.sql("select 1 from p2p_run where cluster_name = ? and run_key = ? and writer = ?");
+        return !jdbc.queryForList(sql, database.cluster(), key.digest(), writer).isEmpty();
+    }
+
+    private boolean markFinished(JdbcTemplate jdbc, RunKey key, long writer) {
         String sql =
                 database.sql("update p2p_run set occurrence = ? where cluster_name = ? and run_key = ? and writer = ?");
         return jdbc.update(sql, key.text(), database.cluster(), key.digest(), writer) > 0;
@@ -116,12 +160,14 @@ final class RunTable {
 
     /**
      * Whether a finished row is durable. A commit whose wait for a synchronous standby was cancelled is visible, and
-     * may still be lost. It is replicated once a later write is.
+     * may still be lost. It is replicated once a later write is: here that of a row which has expired already.
      */
     boolean confirm(RunKey key) {
-        String sql = database.sql(
-                "update p2p_run set expires_at = expires_at + 1 where cluster_name = ? and run_key = ? and occurrence <> ?");
-        return database.autoCommit(jdbc -> jdbc.update(sql, database.cluster(), key.digest(), UNFINISHED)) > 0;
+        String sql = database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
+                + " select cluster_name, ?, 'probe', '', 0, 0 from p2p_run"
+                + " where cluster_name = ? and run_key = ? and occurrence <> ?");
+        byte[] later = RunKey.ofProbe().digest();
+        return database.autoCommit(jdbc -> jdbc.update(sql, later, database.cluster(), key.digest(), UNFINISHED)) > 0;
     }
 
     /** Deletes the committed row of a writer, if there is one. */
