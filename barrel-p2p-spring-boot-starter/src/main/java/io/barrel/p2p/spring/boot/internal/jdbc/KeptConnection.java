@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 
 /**
@@ -48,9 +49,30 @@ final class KeptConnection {
         this.current = new AutoCommitConnection(database, timeoutMillis);
     }
 
-    /** As {@link AutoCommitConnection#call}. If the connection stays busy that long, it takes another from the pool. */
+    /**
+     * As {@link AutoCommitConnection#call}. If the connection stays busy that long, it takes another from the pool. If
+     * access is denied, the work is repeated once on the next connection, because the pool may have a new login by now.
+     */
     <T extends @Nullable Object> T call(long waitMillis, AutoCommitConnection.Work<T> work) {
-        exchangeEarly();
+        // The best moment is before a call: if the pool has moved to another server, a lease is checked there at once.
+        await(current.isOpen() ? exchangeIfOlder(periodMillis * 7 / 10) : null, EXCHANGE_MILLIS);
+        AutoCommitConnection used = current;
+        try {
+            return callOnce(waitMillis, work);
+        } catch (DataAccessException e) {
+            if (!Dialect.isDenied(e)) {
+                throw e;
+            }
+            await(exchangeNow(), timeoutMillis / 4);
+            if (current.equals(used)) {
+                throw e;
+            }
+            log.atDebug().setCause(e).log("A statement is repeated on another connection");
+            return callOnce(waitMillis, work);
+        }
+    }
+
+    private <T extends @Nullable Object> T callOnce(long waitMillis, AutoCommitConnection.Work<T> work) {
         if (!tryLock(waitMillis)) {
             return database.autoCommit(timeoutMillis, work);
         }
@@ -62,12 +84,10 @@ final class KeptConnection {
         }
     }
 
-    /** The best moment is before a call: if the pool has moved to another server, a lease is checked there at once. */
-    private void exchangeEarly() {
+    private static void await(@Nullable Future<?> begun, long millis) {
         try {
-            Future<?> begun = current.isOpen() ? exchangeIfOlder(periodMillis * 7 / 10) : null;
             if (begun != null) {
-                begun.get(EXCHANGE_MILLIS, TimeUnit.MILLISECONDS);
+                begun.get(millis, TimeUnit.MILLISECONDS);
             }
         } catch (ExecutionException | TimeoutException | CancellationException e) {
             log.atDebug().setCause(e).log("A statement does not wait for the next connection");
@@ -124,6 +144,12 @@ final class KeptConnection {
         }
         exchange = timer.schedule(this::exchange, 0);
         return exchange;
+    }
+
+    /** Returns the exchange that is in progress, or begins one. */
+    private synchronized @Nullable Future<?> exchangeNow() {
+        Future<?> begun = exchangeIfOlder(0);
+        return begun == null ? exchange : begun;
     }
 
     private void exchange() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.barrel.p2p.spring.boot.jdbc.Login;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -185,6 +186,33 @@ class SharedPoolIT {
 
         await().until(() -> operator.queryForList("select 1 from pg_stat_activity where pid = ?", backend)
                 .isEmpty());
+        pool.close();
+        kept.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "POSTGRESQL", "MYSQL"})
+    void keptConnectionFollowsANewLoginOfThePoolWhenTheOldOneLosesItsPrivileges(TestDatabase product) {
+        open(product, 2);
+        Login old = Login.create(pool.getJdbcUrl());
+        Login next = Login.create(pool.getJdbcUrl());
+        List.of(old, next).forEach(login -> login.grant("select, update", "work"));
+        DriverManagerDataSource logins = new DriverManagerDataSource(old.url());
+        pool.setJdbcUrl(null);
+        pool.setDataSource(logins);
+        pool.setMinimumIdle(0);
+        KeptConnection kept = new KeptConnection(database, 120_000, 600_000, () -> !pool.isClosed());
+        kept.call(60_000, UPDATE);
+
+        logins.setUrl(next.url());
+        pool.getHikariPoolMXBean().softEvictConnections();
+        old.revoke("select, update", "work");
+
+        assertThat(kept.call(60_000, UPDATE)).isEqualTo(2);
+        assertThat(lines()).containsExactly(3, 4);
+
+        next.revoke("update", "work");
+        assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> kept.call(60_000, UPDATE));
         pool.close();
         kept.close();
     }
