@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxBroadcast Maximum payload of a broadcast.
  * @param cacheAge How long broadcasts are cached for retransmission.
  * @param cacheBytes Maximum size of the retransmission cache.
- * @param queueLength Maximum queued broadcasts per listener. Applies only if set explicitly.
+ * @param queueLength Maximum queued broadcasts per listener; 65536 unless set.
  * @param queueBytes Maximum size of a listener's queue.
  * @param listenerThreads Maximum concurrent broadcast listeners.
  */
@@ -29,7 +29,7 @@ public record GossipProperties(
 
     /**
      * Parameters without a property keep their defaults. The metadata still names 1,024 for the queue length, because
-     * released programs check it.
+     * the program of release 1 in src/it checks it.
      */
     GossipConfig config() {
         return GossipConfig.builder()
