@@ -95,13 +95,15 @@ final class ScheduleProblems {
     }
 
     private Stream<Problem> delayed() {
-        return running.get().stream()
-                .filter(node -> node.state(ScheduleReplica.NAME, ScheduleReplica.class).heldUpSince() <= node.now() - DELAY_MILLIS)
+        return running.get().filter(ScheduleProblems::isHeldUp).stream()
                 .map(node -> ProblemCode.RUNS_DELAYED.warning(
                         null,
                         "An exactlyOnce job or reminder has waited for over 30 s for other such runs to end.",
-                        "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, with a connection in the pool for each"
-                                + " run, or make the runs shorter."));
+                        "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, and the pool size with it."));
+    }
+
+    private static boolean isHeldUp(NodeEngine node) {
+        return node.state(ScheduleReplica.NAME, ScheduleReplica.class).heldUpSince() <= node.now() - DELAY_MILLIS;
     }
 
     private Stream<Problem> failed() {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -96,11 +97,13 @@ final class ProblemTable {
     }
 
     synchronized void found(Problem problem) {
-        Entry entry = put(problem.key(), problem);
-        if (entry != null) {
-            entry.found = true;
-            logIfDue(entry);
-        }
+        putFound(problem).ifPresent(this::logIfDue);
+    }
+
+    private Optional<Entry> putFound(Problem problem) {
+        Optional<Entry> entry = Optional.ofNullable(put(problem.key(), problem));
+        entry.ifPresent(begun -> begun.found = true);
+        return entry;
     }
 
     synchronized void record(Problem.Key key, LongFunction<Problem> describe) {
@@ -144,12 +147,7 @@ final class ProblemTable {
             }
             endIfOver(entry, running);
         }
-        found.forEach((key, problem) -> {
-            Entry entry = put(key, problem);
-            if (entry != null) {
-                entry.found = true;
-            }
-        });
+        found.values().forEach(this::putFound);
         entries().stream().filter(entry -> running || isFatal(entry.problem)).forEach(this::logIfDue);
     }
 

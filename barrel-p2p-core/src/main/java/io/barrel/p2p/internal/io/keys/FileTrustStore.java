@@ -225,17 +225,15 @@ public final class FileTrustStore implements TrustStore {
         if (pins.size() < maxPins) {
             return;
         }
-        Optional<NodeId> displaced = leastRecentlySeen(node -> roster.member(node).isEmpty())
+        NodeId gone = leastRecentlySeen(node -> roster.member(node).isEmpty())
                 .or(() -> leastRecentlySeen(node -> roster.member(node)
                         .filter(member -> member.status().isPresent())
-                        .isEmpty()));
-        if (displaced.isPresent() && remove(displaced.get())) {
+                        .isEmpty()))
+                .orElse(null);
+        if (gone != null && remove(gone)) {
             log.atWarn()
-                    .addKeyValue("peer", displaced.get())
-                    .log(
-                            "The trust store is full, so a new node displaces the pin of {}, and any key can take that"
-                                    + " name. Remove unused pins, or raise barrel.p2p.auth.max-pins",
-                            displaced.get());
+                    .addKeyValue("peer", gone)
+                    .log("A new node displaces the pin of {}: remove pins, or raise barrel.p2p.auth.max-pins", gone);
         }
     }
 

@@ -307,7 +307,10 @@ public final class ClaimReplica extends OwnedState {
     }
 
     private void reviewGroupsOf(NodeId node) {
-        groups.keySet().stream().filter(name -> group(name).hasWithdrawn(node)).sorted().forEach(changed::add);
+        groups.keySet().stream()
+                .filter(name -> group(name).hasWithdrawn(node))
+                .sorted()
+                .forEach(changed::add);
         for (String subject : byNode.getOrDefault(node, Set.of())) {
             String name = GroupScopes.group(subject);
             group(name).reconsider(node);

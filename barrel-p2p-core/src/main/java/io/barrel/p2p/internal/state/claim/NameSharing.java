@@ -37,8 +37,6 @@ public record NameSharing(
         boolean participates = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;
         Set<String> others = new TreeSet<>();
-        withdrawn.forEach(scope -> others.add(scope.application().orElseThrow()));
-        Set<String> conflicts = new TreeSet<>();
         Set<NodeId> unknown = new TreeSet<>();
         for (ScopedParticipant party : parties) {
             Scope scope = party.scope();
@@ -51,18 +49,15 @@ public record NameSharing(
             }
             if (isConflict(local, scope)) {
                 others.add(scope.application().orElseThrow());
-                conflicts.add(scope.application().orElseThrow());
             } else if (participates
                     && local.name().isPresent()
                     && scope.application().isEmpty()) {
                 unknown.add(party.node());
             }
         }
-        return new NameSharing(
-                withoutScope,
-                participates ? Collections.unmodifiableSet(conflicts) : Set.of(),
-                Collections.unmodifiableSet(unknown),
-                Collections.unmodifiableSet(others));
+        Set<String> conflicts = participates ? Set.copyOf(others) : Set.of();
+        withdrawn.forEach(scope -> others.add(scope.application().orElseThrow()));
+        return new NameSharing(withoutScope, conflicts, Collections.unmodifiableSet(unknown), Set.copyOf(others));
     }
 
     /** Whether two nodes run different applications, and neither has a scope. */

@@ -39,7 +39,8 @@ final class JdbcExactlyOnceConfiguration {
 
     @Bean
     RunAdmission p2pRunAdmission(RunRecords records, BarrelP2p node, JdbcProperties properties) {
-        return new RunAdmission(records, properties.exactlyOnce().maxConcurrentRuns(), ((SchedulesClient) node.schedules())::limitRuns);
+        return new RunAdmission(
+                records, properties.exactlyOnce().maxConcurrentRuns(), ((SchedulesClient) node.schedules())::limitRuns);
     }
 
     @Bean

@@ -58,7 +58,9 @@ class ConfigurationReferenceTests {
                 String defaultValue = name.equals("barrel.p2p.gossip.queue-length")
                         ? String.valueOf(GossipConfig.DEFAULT.queueLength())
                         : text(property.path("defaultValue"));
-                rows.put(name, defaultValue + " | " + property.path("description").asString(""));
+                rows.put(
+                        name,
+                        defaultValue + " | " + property.path("description").asString(""));
             }
         }
         return rows;

@@ -100,10 +100,12 @@ class NodeProblemTests extends ProblemRows {
         begins("warning", "cleanup");
         assertThat(a.problems()).singleElement().asString().contains("name_conflict", "billing");
         assertThat(List.of(a, b)).allMatch(each -> each.node().nameConflicts().size() == 1);
-        endsAfter("barrel.p2p.scope=application", () -> a.start("barrel.p2p.scope=application")
-                .node()
-                .schedules()
-                .schedule("cleanup", Recurrence.every(Duration.ofSeconds(2)), run -> {}));
+        endsAfter(
+                "barrel.p2p.scope=application",
+                () -> a.start("barrel.p2p.scope=application")
+                        .node()
+                        .schedules()
+                        .schedule("cleanup", Recurrence.every(Duration.ofSeconds(2)), run -> {}));
     }
 
     @Row(ProblemCode.EVICTIONS_LOCAL)

@@ -192,7 +192,8 @@ class WorkProblemTests extends ProblemRows {
         absentOn(a);
         refund(a, "first");
         cluster.advance(Duration.ofSeconds(40));
-        assertThat(a.bean(Refunds.class).entered.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(a.bean(Refunds.class).entered.tryAcquire(1, TimeUnit.MINUTES))
+                .isTrue();
         assertThat(a.problems()).as("while no run waits").isEmpty();
 
         refund(a, "second");
@@ -204,7 +205,8 @@ class WorkProblemTests extends ProblemRows {
             a.crash();
             a.jobThreads(Executors.newCachedThreadPool()).start(limit + "=3");
         });
-        assertThat(a.bean(Refunds.class).entered.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
+        assertThat(a.bean(Refunds.class).entered.tryAcquire(2, 1, TimeUnit.MINUTES))
+                .isTrue();
         a.crash();
     }
 

@@ -53,10 +53,9 @@ public enum Dialect {
 
     /** Whether a statement was refused for its access or syntax. Without the right to a schema, a table is unknown. */
     static boolean isDenied(Throwable failure) {
-        String h2NotEnoughRights = "90096";
+        // The second state is H2's.
         return failure.getCause() instanceof SQLException cause
-                && (String.valueOf(cause.getSQLState()).startsWith("42")
-                        || h2NotEnoughRights.equals(cause.getSQLState()));
+                && String.valueOf(cause.getSQLState()).matches("42...|90096");
     }
 
     /** Whether PostgreSQL warns that it has committed without waiting for its synchronous standby. */

@@ -38,7 +38,7 @@ final class KeptConnection {
     private volatile AutoCommitConnection current;
     private volatile long takenAt;
     private @Nullable Future<?> nextCheck;
-    private @Nullable Future<?> exchange;
+    private volatile @Nullable Future<?> exchange;
 
     /** Creates a holder without a connection. From its first call on, it keeps one while that is {@code needed}. */
     KeptConnection(Database database, int timeoutMillis, long periodMillis, BooleanSupplier needed) {
@@ -60,16 +60,19 @@ final class KeptConnection {
         try {
             return callOnce(waitMillis, work);
         } catch (DataAccessException e) {
-            if (!Dialect.isDenied(e)) {
-                throw e;
-            }
-            await(exchangeNow(), timeoutMillis / 4);
-            if (current.equals(used)) {
+            if (!Dialect.isDenied(e) || !awaitNext(used)) {
                 throw e;
             }
             log.atDebug().setCause(e).log("A statement is repeated on another connection");
             return callOnce(waitMillis, work);
         }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // an earlier exchange that is in progress serves as well
+    private boolean awaitNext(AutoCommitConnection used) {
+        exchangeIfOlder(0);
+        await(exchange, timeoutMillis / 4);
+        return !current.equals(used);
     }
 
     private <T extends @Nullable Object> T callOnce(long waitMillis, AutoCommitConnection.Work<T> work) {
@@ -144,12 +147,6 @@ final class KeptConnection {
         }
         exchange = timer.schedule(this::exchange, 0);
         return exchange;
-    }
-
-    /** Returns the exchange that is in progress, or begins one. */
-    private synchronized @Nullable Future<?> exchangeNow() {
-        Future<?> begun = exchangeIfOlder(0);
-        return begun == null ? exchange : begun;
     }
 
     private void exchange() {

@@ -16,8 +16,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Tells the node how many runs with {@code exactlyOnce} it may begin: as configured, or as many as the pool can spare, and
- * none from a failure of the database until it takes a write again. Any thread.
+ * Tells the node how many runs with {@code exactlyOnce} it may begin: as configured, or as many as the pool can spare,
+ * and none from a failure of the database until it takes a write again. Any thread.
  */
 public final class RunAdmission implements AutoCloseable {
 
@@ -59,15 +59,12 @@ public final class RunAdmission implements AutoCloseable {
     }
 
     public synchronized void limitJob(String job) {
-        add(jobs, job);
+        jobs.add(job);
+        publish();
     }
 
     public synchronized void limitTopic(String topic) {
-        add(topics, topic);
-    }
-
-    private void add(Set<String> names, String name) {
-        names.add(name);
+        topics.add(topic);
         publish();
     }
 
@@ -75,11 +72,7 @@ public final class RunAdmission implements AutoCloseable {
     private int defaultMaxRuns() {
         int size = poolSize(records.dataSource());
         if (size == 0) {
-            log.atInfo()
-                    .log(
-                            "The size of the connection pool is unknown, so {} exactlyOnce methods may run at once. For"
-                                    + " more, set barrel.p2p.jdbc.exactly-once.max-concurrent-runs",
-                            CAREFUL_RUNS);
+            log.atInfo().log("Unknown pool size: barrel.p2p.jdbc.exactly-once.max-concurrent-runs is {}", CAREFUL_RUNS);
             return CAREFUL_RUNS;
         }
         return size <= RESERVED ? 1 : Math.max(CAREFUL_RUNS, Math.min(size / 2, size - RESERVED));

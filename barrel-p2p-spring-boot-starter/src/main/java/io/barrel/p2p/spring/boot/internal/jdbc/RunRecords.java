@@ -95,7 +95,6 @@ public final class RunRecords implements MeterBinder {
 
     /** Prepares the record of an attempt. Called before its transaction begins: it may use a connection. */
     public Entry prepare(Occurrence occurrence) {
-        table.prepare();
         String topic = occurrence.topic();
         if (topic == null) {
             return new Entry(RunKey.ofJob(scopeOf(occurrence), occurrence));

@@ -32,8 +32,8 @@ final class RunTable {
     private final Duration retention;
     private final Duration lockWait;
 
-    /** Whether rows begin as {@link #UNFINISHED}. Found out by the first {@link #prepare}. */
-    private final SingletonSupplier<Boolean> marksUnfinished = SingletonSupplier.of(this::canMarkUnfinished);
+    /** Whether rows can begin as {@link #UNFINISHED}. Not used in PostgreSQL. */
+    private final SingletonSupplier<Boolean> mayUpdate = SingletonSupplier.of(this::canUpdate);
 
     /**
      * Creates an accessor without a connection.
@@ -47,18 +47,10 @@ final class RunTable {
         this.lockWait = lockWait;
     }
 
-    /** Called before a transaction begins: it may use a connection. */
-    void prepare() {
-        marksUnfinished.obtain();
-    }
-
     /** Release 3 needed no {@code UPDATE} privilege, so a user may lack it. */
-    private boolean canMarkUnfinished() {
-        if (database.dialect() == Dialect.POSTGRESQL) {
-            return false;
-        }
+    private boolean canUpdate() {
         try {
-            database.autoCommit(jdbc -> markFinished(jdbc, RunKey.ofProbe(), 0));
+            database.autoCommit(jdbc -> jdbc.update(database.sql("update p2p_run set writer = 0 where 1 = 0")));
             return true;
         } catch (DataAccessException e) {
             if (!Dialect.isDenied(e)) {
@@ -66,17 +58,14 @@ final class RunTable {
             }
             // Throws if more than that privilege is missing.
             confirm(RunKey.ofProbe());
-            log.atInfo()
-                    .log(
-                            "Without the UPDATE privilege on {}, a run that is killed after an implicit commit is not repeated",
-                            database.sql(TABLE));
+            log.atInfo().log(database.sql("Without UPDATE on p2p_run, a run counts as done from its first commit"));
             return false;
         }
     }
 
     /**
      * Throws if the table lacks its key; in PostgreSQL, the insert does. Called outside the transaction, whose snapshot
-     * a query could fix too early.
+     * a query could fix too early. The first call also finds out whether the table may be updated.
      */
     void requireKey() {
         if (database.dialect() != Dialect.POSTGRESQL) {
@@ -84,6 +73,7 @@ final class RunTable {
                 database.key(TABLE).require(jdbc, database.dialect());
                 return true;
             });
+            mayUpdate.obtain();
         }
     }
 
@@ -100,7 +90,7 @@ final class RunTable {
             jdbc.setQueryTimeout((int) lockWait.toSeconds());
         }
 
-        if (!marksUnfinished.obtain()) {
+        if (database.dialect() == Dialect.POSTGRESQL || !mayUpdate.obtain()) {
             return insert(jdbc, key, key.text(), writer);
         }
         if (insert(jdbc, key, UNFINISHED, writer)) {
@@ -145,14 +135,11 @@ final class RunTable {
             }
             return true;
         }
-        if (marksUnfinished.obtain()) {
-            return markFinished(jdbc, key, writer);
+        if (!mayUpdate.obtain()) {
+            String sql = database.sql("select 1 from p2p_run where cluster_name = ? and run_key = ? and writer = ?");
+            return !jdbc.queryForList(sql, database.cluster(), key.digest(), writer)
+                    .isEmpty();
         }
-        String sql = database.sql("select 1 from p2p_run where cluster_name = ? and run_key = ? and writer = ?");
-        return !jdbc.queryForList(sql, database.cluster(), key.digest(), writer).isEmpty();
-    }
-
-    private boolean markFinished(JdbcTemplate jdbc, RunKey key, long writer) {
         String sql =
                 database.sql("update p2p_run set occurrence = ? where cluster_name = ? and run_key = ? and writer = ?");
         return jdbc.update(sql, key.text(), database.cluster(), key.digest(), writer) > 0;
@@ -163,9 +150,10 @@ final class RunTable {
      * may still be lost. It is replicated once a later write is: here that of a row which has expired already.
      */
     boolean confirm(RunKey key) {
-        String sql = database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
-                + " select cluster_name, ?, 'probe', '', 0, 0 from p2p_run"
-                + " where cluster_name = ? and run_key = ? and occurrence <> ?");
+        String sql =
+                database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
+                        + " select cluster_name, ?, 'probe', '', 0, 0 from p2p_run"
+                        + " where cluster_name = ? and run_key = ? and occurrence <> ?");
         byte[] later = RunKey.ofProbe().digest();
         return database.autoCommit(jdbc -> jdbc.update(sql, later, database.cluster(), key.digest(), UNFINISHED)) > 0;
     }
