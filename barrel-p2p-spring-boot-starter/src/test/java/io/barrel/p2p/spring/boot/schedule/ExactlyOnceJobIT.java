@@ -15,6 +15,7 @@ import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.jdbc.Login;
 import io.barrel.p2p.spring.boot.jdbc.PostgresServer;
 import io.barrel.p2p.spring.boot.jdbc.TcpProxy;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
@@ -67,7 +68,7 @@ class ExactlyOnceJobIT {
             jdbc = new JdbcTemplate(source);
             jdbc.execute("create table effect (name varchar(20))");
             records = new RunRecords(database, Scope.NONE, Duration.ofDays(1));
-            admission = new RunAdmission(records, limit -> limits.add(limit.max()));
+            admission = new RunAdmission(records, null, limit -> limits.add(limit.max()));
             admission.limitTopic("t");
             open.add(0, admission);
             transaction = new RunTransaction(new JdbcTransactionManager(source), TransactionDefinition.withDefaults());
@@ -245,17 +246,32 @@ class ExactlyOnceJobIT {
         source.setUrl(url);
 
         await().atMost(LONG_AWAIT_TIMEOUT)
-                .untilAsserted(() -> assertThat(app.limits).containsExactly(Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
+                .untilAsserted(() -> assertThat(app.limits).containsExactly(2, 0, 2));
         app.assertRetryHasTheOnlyEffect();
     }
 
     @Test
-    void runsTakeHalfOfThePoolAndOneMayAlwaysStart() {
-        Map.of(2, 1, 6, 2, 10, 5).forEach((size, runs) -> {
+    void runsTakeHalfOfThePoolAndTwoMayStartFromFiveConnections() {
+        Map.of(2, 1, 4, 1, 5, 2, 6, 2, 7, 3, 10, 5).forEach((size, runs) -> {
             HikariDataSource pool = pool(TestDatabase.H2.newDatabase());
             pool.setMaximumPoolSize(size);
             assertThat(new App(new LazyConnectionDataSourceProxy(pool)).limits).containsExactly(runs);
         });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void poolThatAWrapperHidesAdmitsTwoRunsAndSaysSo(CapturedOutput output) {
+        App app = new App(new DelegatingDataSource(pool(TestDatabase.H2.newDatabase())) {
+            @Override
+            public <T> T unwrap(Class<T> type) throws SQLException {
+                throw new SQLException("not a wrapper");
+            }
+        });
+        app.admission.limitJob("report");
+
+        assertThat(app.limits).containsOnly(2);
+        assertThat(output).containsOnlyOnce("barrel.p2p.jdbc.exactly-once.max-concurrent-runs");
     }
 
     @Test
@@ -312,7 +328,7 @@ class ExactlyOnceJobIT {
     void methodThatSelectsATenantsDatabaseFails(TestDatabase server) throws Exception {
         App app = new App(routingTo(server.newDatabase(), server.newDatabase()));
 
-        assertThat(app.records.newRouting().mayHaveTenants()).isTrue();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         assertTenantIsRefused(app);
     }
 
@@ -340,7 +356,7 @@ class ExactlyOnceJobIT {
         app.run(() -> withOther(() -> app.jdbc.execute("select * from effect")));
 
         assertThat(app.records.misrouted()).isEmpty();
-        assertThat(app.records.newRouting().mayHaveTenants()).isFalse();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isFalse();
     }
 
     @Test
@@ -350,7 +366,7 @@ class ExactlyOnceJobIT {
         assertThatThrownBy(() -> app.run(() -> withOther(() -> app.write("of the tenant"))))
                 .hasMessageContaining("Cannot tell");
 
-        assertThat(app.records.newRouting().mayHaveTenants()).isTrue();
+        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         app.assertRetryHasTheOnlyEffect();
     }
 
@@ -376,19 +392,20 @@ class ExactlyOnceJobIT {
         assertThat(app.limits).doesNotContain(0);
     }
 
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void runsWaitForThePrivilegeToUpdate(CapturedOutput output) throws Exception {
-        String url = TestDatabase.H2.newDatabase();
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "POSTGRESQL", "MYSQL"})
+    void runsNeedOnlyThePrivilegesToSelectAndInsert(TestDatabase server) throws Exception {
+        String url = server.newDatabase();
         DriverManagerDataSource source = new DriverManagerDataSource(url);
         App app = new App(source);
-        app.jdbc.execute("create user app password ''; grant select, insert, delete on p2p_run, effect to app");
-        source.setUrl(url.substring(0, url.indexOf(';')) + ";USER=app");
+        Login login = Login.create(url);
+        login.grant("select, insert", "effect");
+        login.grant("select", "p2p_run");
+        source.setUrl(login.url());
 
         assertThatThrownBy(() -> app.run(() -> app.write("early"))).isInstanceOf(RunNotStartedException.class);
-        assertThat(app.admission.failure()).contains("update p2p_run");
-        assertThat(output).containsPattern("WARN.*could not start");
-        new JdbcTemplate(pool(url)).execute("grant update on p2p_run to app");
+        assertThat(app.admission.failure()).contains("p2p_run");
+        login.grant("insert", "p2p_run");
 
         await().atMost(LONG_AWAIT_TIMEOUT).until(() -> app.admission.failure() == null);
         app.assertRetryHasTheOnlyEffect();

@@ -51,6 +51,13 @@ public enum Dialect {
                         || String.valueOf(cause.getMessage()).contains("read-only"));
     }
 
+    /** Whether a statement was refused for its access or syntax. Without the right to a schema, a table is unknown. */
+    static boolean isDenied(Throwable failure) {
+        // The second state is H2's.
+        return failure.getCause() instanceof SQLException cause
+                && String.valueOf(cause.getSQLState()).matches("42...|90096");
+    }
+
     /** Whether PostgreSQL warns that it has committed without waiting for its synchronous standby. */
     static boolean isCancelledCommit(@Nullable SQLWarning warnings) {
         // The warning has no SQL state of its own, and its text may be translated.

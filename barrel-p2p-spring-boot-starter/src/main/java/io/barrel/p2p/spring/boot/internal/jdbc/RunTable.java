@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The statements of the table {@code p2p_run}. Times are those of the database's clock. Any thread. */
 final class RunTable {
@@ -22,9 +26,14 @@ final class RunTable {
 
     private static final String TABLE = "p2p_run";
 
+    private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
+
     private final Database database;
     private final Duration retention;
     private final Duration lockWait;
+
+    /** Whether rows can begin as {@link #UNFINISHED}. Not used in PostgreSQL. */
+    private final SingletonSupplier<Boolean> mayUpdate = SingletonSupplier.of(this::canUpdate);
 
     /**
      * Creates an accessor without a connection.
@@ -38,9 +47,25 @@ final class RunTable {
         this.lockWait = lockWait;
     }
 
+    /** Release 3 needed no {@code UPDATE} privilege, so a user may lack it. */
+    private boolean canUpdate() {
+        try {
+            database.autoCommit(jdbc -> jdbc.update(database.sql("update p2p_run set writer = 0 where 1 = 0")));
+            return true;
+        } catch (DataAccessException e) {
+            if (!Dialect.isDenied(e)) {
+                throw e;
+            }
+            // Throws if more than that privilege is missing.
+            confirm(RunKey.ofProbe());
+            log.atInfo().log(database.sql("Without UPDATE on p2p_run, a run counts as done from its first commit"));
+            return false;
+        }
+    }
+
     /**
      * Throws if the table lacks its key; in PostgreSQL, the insert does. Called outside the transaction, whose snapshot
-     * a query could fix too early.
+     * a query could fix too early. The first call also finds out whether the table may be updated.
      */
     void requireKey() {
         if (database.dialect() != Dialect.POSTGRESQL) {
@@ -48,6 +73,7 @@ final class RunTable {
                 database.key(TABLE).require(jdbc, database.dialect());
                 return true;
             });
+            mayUpdate.obtain();
         }
     }
 
@@ -64,7 +90,7 @@ final class RunTable {
             jdbc.setQueryTimeout((int) lockWait.toSeconds());
         }
 
-        if (database.dialect() == Dialect.POSTGRESQL) {
+        if (database.dialect() == Dialect.POSTGRESQL || !mayUpdate.obtain()) {
             return insert(jdbc, key, key.text(), writer);
         }
         if (insert(jdbc, key, UNFINISHED, writer)) {
@@ -109,6 +135,11 @@ final class RunTable {
             }
             return true;
         }
+        if (!mayUpdate.obtain()) {
+            String sql = database.sql("select 1 from p2p_run where cluster_name = ? and run_key = ? and writer = ?");
+            return !jdbc.queryForList(sql, database.cluster(), key.digest(), writer)
+                    .isEmpty();
+        }
         String sql =
                 database.sql("update p2p_run set occurrence = ? where cluster_name = ? and run_key = ? and writer = ?");
         return jdbc.update(sql, key.text(), database.cluster(), key.digest(), writer) > 0;
@@ -116,12 +147,15 @@ final class RunTable {
 
     /**
      * Whether a finished row is durable. A commit whose wait for a synchronous standby was cancelled is visible, and
-     * may still be lost. It is replicated once a later write is.
+     * may still be lost. It is replicated once a later write is: here that of a row which has expired already.
      */
     boolean confirm(RunKey key) {
-        String sql = database.sql(
-                "update p2p_run set expires_at = expires_at + 1 where cluster_name = ? and run_key = ? and occurrence <> ?");
-        return database.autoCommit(jdbc -> jdbc.update(sql, database.cluster(), key.digest(), UNFINISHED)) > 0;
+        String sql =
+                database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
+                        + " select cluster_name, ?, 'probe', '', 0, 0 from p2p_run"
+                        + " where cluster_name = ? and run_key = ? and occurrence <> ?");
+        byte[] later = RunKey.ofProbe().digest();
+        return database.autoCommit(jdbc -> jdbc.update(sql, later, database.cluster(), key.digest(), UNFINISHED)) > 0;
     }
 
     /** Deletes the committed row of a writer, if there is one. */
