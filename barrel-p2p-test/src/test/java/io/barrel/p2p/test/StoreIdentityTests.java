@@ -16,7 +16,11 @@ import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.testsupport.LogCapture;
 import io.barrel.testsupport.database.MemoryDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,9 @@ class StoreIdentityTests {
 
     @AutoClose
     private final DatabaseCluster cluster = new DatabaseCluster(1, Duration.ofDays(10));
+
+    @AutoClose
+    private final LogCapture log = new LogCapture("io.barrel.p2p.store.SharedStore", "io.barrel.p2p.Problems");
 
     private final MemoryDatabase database = cluster.database;
     private final Runnable empty = database.backup();
@@ -65,6 +72,15 @@ class StoreIdentityTests {
         TestNode other = cluster.ready(true);
         put(other, "production", "1");
         return other;
+    }
+
+    /** Restarts the first node with other tables, and returns what brings back those that it leaves. */
+    private Runnable switchTo(Runnable tables) {
+        cluster.nodes.stop(first);
+        Runnable left = database.backup();
+        tables.run();
+        restart(first);
+        return left;
     }
 
     private void assertStartFails(NodeStartException.Kind kind, String... remedy) {
@@ -317,7 +333,93 @@ class StoreIdentityTests {
 
         assertThat(content(restart(first)))
                 .containsOnlyKeys(choice == OnConflict.MERGE ? List.of("laptop", "production") : List.of("production"));
-        assertThat(setAside(first)).hasSize(choice == OnConflict.MERGE ? 0 : 1);
+        assertThat(setAside(first)).hasSize(choice == OnConflict.TABLE ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withResetEachDatabaseKeepsItsOwnState(boolean branchIsACopy) {
+        cluster.policy = new Policy(OnConflict.RESET, true);
+        put(first, "shared", "1");
+        Runnable branch = branchIsACopy ? database.backup() : empty;
+        put(first, "main", "1");
+
+        Runnable main = switchTo(branch);
+        assertThat(content(first)).isEqualTo(branchIsACopy ? Map.of("shared", "1") : Map.of());
+        put(first, "branch", "1");
+        branch = switchTo(main);
+        assertThat(content(first)).containsOnlyKeys("shared", "main");
+        switchTo(branch);
+
+        assertThat(content(first)).containsKey("branch").doesNotContainKey("main");
+        assertThat(incidents(first)).isEmpty();
+        assertThat(log.warnings()).isEmpty();
+    }
+
+    @Test
+    void withResetABranchWithoutEntriesIsNoOtherCluster() {
+        cluster.policy = new Policy(OnConflict.RESET, true);
+        put(first, "main", "1");
+        Runnable main = switchTo(empty);
+        cluster.nodes.advance(Duration.ofHours(2));
+
+        switchTo(main);
+        cluster.nodes.advance(Duration.ofSeconds(11));
+
+        assertThat(content(first)).containsOnlyKeys("main");
+        assertThat(log.warnings()).isEmpty();
+    }
+
+    @Test
+    void resetKeepsTheDirectoryOfTheSameTables() {
+        cluster.policy = new Policy(OnConflict.RESET, true);
+        put(first, "a", "1");
+        database.unreachable = node -> true;
+        assertThat(cluster.failure(map(first).put("only on disk", "1"))).isNotNull();
+        cluster.nodes.advance(Duration.ofSeconds(1));
+        cluster.nodes.crash(first);
+        database.unreachable = node -> false;
+
+        assertThat(content(restart(first))).containsOnlyKeys("a", "only on disk");
+    }
+
+    @Test
+    void resetMergesADirectoryThatHasNeverRunWithADatabase() throws IOException {
+        cluster.policy = new Policy(OnConflict.RESET, true);
+        put(first, "a", "1");
+        Path directory = first.p2p().node().orElseThrow().dataDir();
+        cluster.nodes.stop(first);
+        Files.delete(directory.resolve("database.state"));
+        empty.run();
+
+        assertThat(content(restart(first))).containsOnlyKeys("a");
+    }
+
+    @Test
+    void mergeIntoUnusedTablesWarnsWithNumbersAndNamesTheProperty() {
+        put(first, "a", "1");
+        put(first, "b", "1");
+        cluster.acknowledge(first.p2p().reminders().schedule("mail", "late", Reminder.in(Duration.ofDays(1))));
+
+        switchTo(empty);
+
+        assertThat(content(first)).containsOnlyKeys("a", "b");
+        assertThat(log.warnings())
+                .singleElement()
+                .asString()
+                .contains("2 of maps", "1 of reminders and jobs", "barrel.p2p.jdbc.store.on-conflict=reset");
+    }
+
+    @Test
+    void ownCheckpointIsNoSignOfARunningCluster() {
+        put(first, "main", "1");
+        cluster.nodes.advance(DatabaseCluster.RECONCILE_PERIOD.multipliedBy(2));
+        Runnable main = switchTo(empty);
+        put(first, "branch", "1");
+        cluster.nodes.stop(first);
+        main.run();
+
+        assertStartFails(NodeStartException.Kind.DATABASE_MISMATCH, "on-conflict=table", "on-conflict=reset");
     }
 
     @Test

@@ -5,5 +5,7 @@ public enum OnConflict {
     /** Merge the directory into the table. */
     MERGE,
     /** Take the table, and set aside what the directory has beyond it. */
-    TABLE
+    TABLE,
+    /** Take the table unless the directory last wrote to it, even if it is unused, and report no problem. */
+    RESET
 }

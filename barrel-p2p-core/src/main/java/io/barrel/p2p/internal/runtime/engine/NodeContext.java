@@ -117,7 +117,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
-            checkAgainstDatabase(random);
+            checkAgainstDatabase(node, random);
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew())));
@@ -150,10 +150,10 @@ public final class NodeContext {
         }
     }
 
-    private void checkAgainstDatabase(SecureRandom random) {
+    private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database -> new StartupCheck(database, store, data.path(), random, this::sleep).run(),
+                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(),
                         () -> StartupCheck.skip(data.path()));
     }
 

@@ -4,6 +4,8 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.io.disk.DatabaseStateFile;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.io.storage.SqliteStore;
+import io.barrel.p2p.internal.io.storage.StoreFiles;
 import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
@@ -13,8 +15,10 @@ import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException;
+import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +47,7 @@ public final class StartupCheck {
     private final IdentityTable table;
     private final OpenedStore disk;
     private final Path directory;
+    private final NodeId self;
     private final RandomGenerator random;
     private final Consumer<Duration> sleep;
     private final DatabaseStateFile state;
@@ -51,12 +57,14 @@ public final class StartupCheck {
             SharedStoreConfig config,
             OpenedStore disk,
             Path directory,
+            NodeId self,
             RandomGenerator random,
             Consumer<Duration> sleep) {
         this.config = config;
         this.table = new IdentityTable(config.stores().get());
         this.disk = disk;
         this.directory = directory;
+        this.self = self;
         this.random = random;
         this.sleep = sleep;
         this.state = DatabaseStateFile.read(directory)
@@ -110,7 +118,9 @@ public final class StartupCheck {
                     "Start that version, or a later one.",
                     null);
         }
-        if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
+        if (chosen == OnConflict.RESET && (disk.isEmpty() || !hasLastWrite(readCurrent()))) {
+            reset();
+        } else if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
             onOtherStore(chosen);
         } else if (rows.counter(Kind.DIRECTORY, state.directoryId()) < state.counter()) {
             onCounterMissing(readCurrent(), chosen);
@@ -131,17 +141,58 @@ public final class StartupCheck {
         throw new IllegalStateException("reads go to a replica that lags");
     }
 
+    /** Whether these are the tables that the directory last wrote to, if it has written to any. */
+    private boolean hasLastWrite(StoreIdentity rows) {
+        return state.storeId() == 0
+                || (rows.storeId() == state.storeId()
+                        && rows.counter(Kind.DIRECTORY, state.directoryId()) >= state.counter());
+    }
+
+    /** Also clears a directory without entries, whose lineage may be that of other tables. */
+    private void reset() {
+        if (!disk.isEmpty()) {
+            // A file named set-aside would be a problem until it is deleted.
+            Path prefix = directory.resolve(SqliteStore.DIRECTORY).resolve("reset-");
+            Path file = StoreFiles.uniqueName(prefix, Instant.ofEpochMilli(table.now()), ".db");
+            disk.store().backup(file);
+            log.atInfo().log(
+                    "The data directory last wrote to other tables, and barrel.p2p.jdbc.store.on-conflict is reset."
+                            + " This node starts from the tables; the directory's {} entries are set aside in {}",
+                    disk.store().entries(),
+                    file);
+        }
+        disk.clear();
+    }
+
     private void onOtherStore(@Nullable OnConflict chosen) {
-        boolean moved =
-                table.isMove(state, config.reconcilePeriod(), (name, last) -> last.hasLineageOf(disk.entries(name)));
+        // A checkpoint that this node has left behind is no sign that its cluster uses the tables.
+        boolean moved = table.isMove(
+                state,
+                config.reconcilePeriod(),
+                (name, last) -> !last.node().equals(self) && last.hasLineageOf(disk.entries(name)));
         String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
                 .formatted(directory, state.storeId());
         if (moved || require(chosen, cause) == OnConflict.MERGE) {
             table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
-            log.atInfo().log("{} This is a move: its entries are merged into the table", cause);
+            logMerge(cause, surplus());
         } else {
             takeTable(cause, surplus());
         }
+    }
+
+    private static void logMerge(String cause, Map<String, List<ReplicaEntry>> surplus) {
+        if (surplus.isEmpty()) {
+            log.atInfo().log("{} The tables already have all its entries", cause);
+            return;
+        }
+        log.atWarn()
+                .log(
+                        "{} Its entries are copied into the tables, as for a move: {}. If a new database should be a"
+                                + " fresh start, as in development, set barrel.p2p.jdbc.store.on-conflict=reset",
+                        cause,
+                        surplus.entrySet().stream()
+                                .map(state -> state.getValue().size() + " of " + DurableStates.noun(state.getKey()))
+                                .collect(Collectors.joining(", and ")));
     }
 
     private static OnConflict require(@Nullable OnConflict chosen, String cause) {
@@ -151,7 +202,9 @@ public final class StartupCheck {
                     cause + " Its maps, reminders and jobs may be those of another environment.",
                     "Check the URL of the database. If it is right, start once with"
                             + " barrel.p2p.jdbc.store.on-conflict=table to set the directory's entries aside, or with"
-                            + " barrel.p2p.jdbc.store.on-conflict=merge to add them to this database.",
+                            + " barrel.p2p.jdbc.store.on-conflict=merge to add them to this database."
+                            + " In development, keep barrel.p2p.jdbc.store.on-conflict=reset, so that the tables"
+                            + " always decide.",
                     null);
         }
         return chosen;

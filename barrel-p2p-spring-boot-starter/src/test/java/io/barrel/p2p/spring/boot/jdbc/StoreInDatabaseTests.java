@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
@@ -129,6 +131,25 @@ class StoreInDatabaseTests {
 
                 assertThat(prices(node).put("tea", "3")).succeedsWithin(AWAIT_TIMEOUT);
             }
+        }
+    }
+
+    @Test
+    void withResetANewDatabaseInMemoryIsAFreshStartWithoutAProblem() {
+        String[] laptop = {"shop.pool=" + POOL_SIZE, "barrel.p2p.jdbc.store.on-conflict=reset"};
+        try (NodeApplication node = start(WebApplicationType.NONE, "node", laptop)) {
+            assertThat(prices(node).put("tea", "3")).succeedsWithin(AWAIT_TIMEOUT);
+        }
+        new JdbcTemplate(new DriverManagerDataSource(url)).execute("drop all objects");
+
+        try (NodeApplication node = start(WebApplicationType.SERVLET, "node", laptop)) {
+            assertThat(prices(node).snapshot()).isEmpty();
+            assertThat(node.json("/p2p/problems").get("problems")).isEmpty();
+
+            Backups backups = node.node().backups();
+            assertThat(backups.files()).hasSize(1);
+            backups.importFile(backups.files().get(0).name(), ImportMode.KEEP_VERSIONS);
+            assertThat(prices(node).snapshot()).isEqualTo(Map.of("tea", "3"));
         }
     }
 

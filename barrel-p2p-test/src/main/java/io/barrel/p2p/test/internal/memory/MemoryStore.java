@@ -8,6 +8,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,6 +97,12 @@ public final class MemoryStore implements EntryStore {
     @Override
     public synchronized void backup(Path to) {
         throwIfFaulty();
+        try {
+            // A store on disk has made its directory with its first entry.
+            Files.createDirectories(to.resolveSibling(""));
+        } catch (IOException e) {
+            throw StoreFiles.failure(to, e);
+        }
         StoreFiles.write(to, "test", copy());
     }
 
