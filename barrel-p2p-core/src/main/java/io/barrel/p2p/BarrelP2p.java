@@ -17,6 +17,7 @@ import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.Capabilities;
 import io.barrel.p2p.internal.runtime.NodeLifecycle;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.NodeContext;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
@@ -220,6 +221,17 @@ public final class BarrelP2p implements AutoCloseable {
     @InternalApi
     public Problems problems() {
         return shared.problems;
+    }
+
+    /**
+     * Deletes the maps, reminders and jobs in the data directory, for the support of tests. Blocks on the disk.
+     *
+     * @throws NodeStartException if a node runs in that directory
+     * @hidden
+     */
+    @InternalApi
+    public void deleteEntries() {
+        NodeContext.deleteEntries(shared);
     }
 
     /**

@@ -150,6 +150,18 @@ public final class NodeContext {
         }
     }
 
+    /** Empties the store of a node that does not run. The lock of its directory makes sure of that. */
+    public static void deleteEntries(SharedState shared) {
+        DataDirectory data = DataDirectory.open(shared.config.dataDir());
+        EntryStore entries = shared.runtime.store(shared.config.dataDir());
+        try {
+            new OpenedStore(entries, shared.storeStatus).clear();
+        } finally {
+            entries.close();
+            data.close();
+        }
+    }
+
     private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(

@@ -77,7 +77,7 @@ public final class OpenedStore {
     }
 
     /** Deletes the entries of the states, all or none, so that the node starts as with an empty disk. */
-    void clear() {
+    public void clear() {
         store.write(DurableStates.NAMES.stream()
                 .flatMap(name -> entries(name).stream().map(entry -> new EntryChange(name, entry.key(), null)))
                 .toList());

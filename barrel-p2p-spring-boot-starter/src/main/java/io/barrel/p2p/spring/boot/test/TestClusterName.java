@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -59,24 +60,26 @@ final class TestClusterName implements DisposableBean {
     public void destroy() {
         inUse.remove(cluster);
         String expired = PREFIX + Instant.now().minus(RETENTION).getEpochSecond();
+        try {
+            deleteRowsOf(name ->
+                    name.startsWith(OF_JVM) ? isJvmExiting() && !inUse.contains(name) : name.compareTo(expired) < 0);
+        } catch (DataAccessException e) {
+            logger.atInfo().log("The rows of this test stay in the database for a day: {}", e.getMessage());
+        }
+    }
+
+    /** Deletes the rows of those generated names that match. No node that has such a name may run. */
+    void deleteRowsOf(Predicate<String> names) {
         String generated = PREFIX + "__________-________-____-____-____-____________-%";
         for (String table : TABLES) {
             String select = database.sql("select distinct cluster_name from " + table + " where cluster_name like ?");
             String delete = database.sql("delete from " + table + " where cluster_name = ?");
             try {
-                for (String name :
-                        database.autoCommit(jdbc -> jdbc.query(select, (row, index) -> row.getString(1), generated))) {
-                    if (name.startsWith(OF_JVM)
-                            ? isJvmExiting() && !inUse.contains(name)
-                            : name.compareTo(expired) < 0) {
-                        database.autoCommit(jdbc -> jdbc.update(delete, name));
-                    }
-                }
+                database.autoCommit(jdbc -> jdbc.query(select, (row, index) -> row.getString(1), generated)).stream()
+                        .filter(names)
+                        .forEach(name -> database.autoCommit(jdbc -> jdbc.update(delete, name)));
             } catch (BadSqlGrammarException e) {
                 logger.atDebug().setCause(e).log("No rows to delete: the part that needs {} is off", table);
-            } catch (DataAccessException e) {
-                logger.atInfo().log("The rows of this test stay in the database for a day: {}", e.getMessage());
-                return;
             }
         }
     }

@@ -73,12 +73,13 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
             directory.setLazyInit(true);
             registry.registerBeanDefinition(DIRECTORY, directory);
             // Only at that point all properties of the test are set.
-            context.addBeanFactoryPostProcessor(beans -> isolate(beans, context.getEnvironment()));
+            context.addBeanFactoryPostProcessor(beans -> isolate(beans, context));
             context.addApplicationListener(new ScheduledWorkNotice(context));
         }
     }
 
-    private void isolate(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+    private void isolate(ConfigurableListableBeanFactory beans, ConfigurableApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
         if (beans.getBeanNamesForType(P2pProperties.class, true, false).length == 0) {
             return;
         }
@@ -96,8 +97,13 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
             }
         }
         boolean asksForDiscovery = written.byTest(JDBC) || written.byTest(JDBC_DISCOVERY);
-        if (beans.getBeanNamesForType(Database.class, true, false).length > 0
-                && !namesCluster(written, beans, environment)) {
+        boolean hasDatabase = beans.getBeanNamesForType(Database.class, true, false).length > 0;
+        boolean isolated = !namesSeeds(written, beans, environment) && !(hasDatabase && written.byTest(CLUSTER_NAME));
+        if (isolated) {
+            RootBeanDefinition node = new RootBeanDefinition(IsolatedNode.class, () -> new IsolatedNode(context));
+            ((BeanDefinitionRegistry) beans).registerBeanDefinition("p2pIsolatedNode", node);
+        }
+        if (hasDatabase && isolated) {
             renameCluster(beans, asksForDiscovery);
             unused.add(CLUSTER_NAME);
         } else if (written.belowTest(JDBC) && !asksForDiscovery) {
@@ -133,10 +139,9 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         });
     }
 
-    private boolean namesCluster(
+    private boolean namesSeeds(
             TestPropertyOverrides written, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
-        return written.byTest(CLUSTER_NAME)
-                || SEED_PROPERTIES.stream()
+        return SEED_PROPERTIES.stream()
                         .map(name -> P2pProperties.PREFIX + "." + name)
                         .anyMatch(property -> written.byTest(property) && !"".equals(environment.getProperty(property)))
                 || Stream.of(beans.getBeanNamesForType(
