@@ -15,6 +15,7 @@ import io.barrel.p2p.spring.boot.jdbc.P2pDataSource;
 import io.barrel.p2p.spring.boot.jdbc.P2pTransactionManager;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
@@ -45,6 +46,10 @@ import org.springframework.util.ClassUtils;
 @ImportRuntimeHints(P2pJdbcAutoConfiguration.Hints.class)
 public final class P2pJdbcAutoConfiguration {
 
+    private static final String MOVED = "barrel.p2p.jdbc.moved is set. This node writes to the cluster's tables, which"
+            + " breaks a replication into them. Before such a node starts, make the old database read-only, let this"
+            + " one catch up, and end the replication; or leave those tables out of it. Unset it after the move";
+
     /** Has no condition, so that the start fails if there is no database. Its signature must not need spring-tx. */
     @Bean
     Database p2pDatabase(
@@ -64,6 +69,9 @@ public final class P2pJdbcAutoConfiguration {
                     dataSources.stream().findAny().isEmpty()
                             ? "needs a DataSource: add spring-boot-starter-jdbc and a driver, and set spring.datasource.url"
                             : "needs to know which of several DataSource beans to use: mark it @P2pDataSource or @Primary");
+        }
+        if (properties.moved()) {
+            LoggerFactory.getLogger(JdbcProperties.class).warn(MOVED);
         }
         return new Database(
                 dataSource,
