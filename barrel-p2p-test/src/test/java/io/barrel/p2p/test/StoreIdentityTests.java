@@ -447,6 +447,25 @@ class StoreIdentityTests {
     }
 
     @Test
+    void backupFromBeforeTheStoreIdStopsTheStartAndIsNamed() {
+        Runnable restore = backupAndMistake();
+        cluster.nodes.stop(first);
+        restore.run();
+        SharedStore tables = database.of(0);
+        List<Integer> buckets = tables.digests(StoreIdentity.STATE).stream()
+                .map(SharedStore.Digest::bucket)
+                .toList();
+        tables.delete(StoreIdentity.STATE, tables.read(StoreIdentity.STATE, buckets));
+        cluster.nodes.advance(Duration.ofHours(1));
+
+        assertThatThrownBy(() -> cluster.nodes.restart(first)).hasMessageContaining("before the upgrade to release 4");
+        assertStartFails(NodeStartException.Kind.DATABASE_MISMATCH, "on-conflict=table");
+
+        cluster.policy = new Policy(OnConflict.TABLE, true);
+        assertThat(content(restart(first))).containsEntry("price", "good");
+    }
+
+    @Test
     void tablesOfALaterFormatStopTheStart() {
         cluster.nodes.stop(first);
         write(List.of(Kind.STORE.row(0, StoreIdentity.FORMAT + 1, 7)));

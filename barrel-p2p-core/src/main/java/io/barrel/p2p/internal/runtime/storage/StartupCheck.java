@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides whether a data directory may be merged with the {@link SharedStore}, before its entries reach a replica or a
@@ -121,7 +122,7 @@ public final class StartupCheck {
         if (chosen == OnConflict.RESET && (disk.isEmpty() || !hasLastWrite(readCurrent()))) {
             reset();
         } else if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
-            onOtherStore(chosen);
+            onOtherStore(rows, chosen);
         } else if (rows.counter(Kind.DIRECTORY, state.directoryId()) < state.counter()) {
             onCounterMissing(readCurrent(), chosen);
         } else if (rows.storeId() != 0) {
@@ -164,14 +165,17 @@ public final class StartupCheck {
         disk.clear();
     }
 
-    private void onOtherStore(@Nullable OnConflict chosen) {
+    private void onOtherStore(StoreIdentity rows, @Nullable OnConflict chosen) {
         // A checkpoint that this node has left behind is no sign that its cluster uses the tables.
         boolean moved = table.isMove(
                 state,
                 config.reconcilePeriod(),
                 (name, last) -> !last.node().equals(self) && last.hasLineageOf(disk.entries(name)));
-        String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
-                .formatted(directory, state.storeId());
+        String cause = !moved && rows.storeId() == 0
+                ? "The tables have entries but no store id, as when a backup from before the upgrade to release 4 is"
+                        + " restored. The data directory " + directory + " has run with a later release."
+                : "The data directory %s last ran with another database or cluster-name (store id %x)."
+                        .formatted(directory, state.storeId());
         if (moved || require(chosen, cause) == OnConflict.MERGE) {
             table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
             logMerge(cause, surplus());
@@ -181,18 +185,15 @@ public final class StartupCheck {
     }
 
     private static void logMerge(String cause, Map<String, List<ReplicaEntry>> surplus) {
-        if (surplus.isEmpty()) {
-            log.atInfo().log("{} The tables already have all its entries", cause);
-            return;
-        }
-        log.atWarn()
+        String counts = DurableStates.NAMES.stream()
+                .map(name -> surplus.getOrDefault(name, List.of()).size() + " of " + DurableStates.noun(name))
+                .collect(Collectors.joining(", and "));
+        log.atLevel(surplus.isEmpty() ? Level.INFO : Level.WARN)
                 .log(
-                        "{} Its entries are copied into the tables, as for a move: {}. If a new database should be a"
-                                + " fresh start, as in development, set barrel.p2p.jdbc.store.on-conflict=reset",
+                        "{} This is a move: its entries are merged into the table, which lacks {}. If a new database"
+                                + " should be a fresh start, set barrel.p2p.jdbc.store.on-conflict=reset",
                         cause,
-                        surplus.entrySet().stream()
-                                .map(state -> state.getValue().size() + " of " + DurableStates.noun(state.getKey()))
-                                .collect(Collectors.joining(", and ")));
+                        counts);
     }
 
     private static OnConflict require(@Nullable OnConflict chosen, String cause) {

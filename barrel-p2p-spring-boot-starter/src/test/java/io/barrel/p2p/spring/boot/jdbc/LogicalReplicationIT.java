@@ -95,8 +95,8 @@ class LogicalReplicationIT {
             refund(old, "first");
             awaitRefunds("first");
 
-            oldDatabase.execute("alter database " + address().getPath().substring(1)
-                    + " set default_transaction_read_only = on");
+            oldDatabase.execute(
+                    "alter database " + address().getPath().substring(1) + " set default_transaction_read_only = on");
             oldDatabase.queryForList("select pg_terminate_backend(pid) from pg_stat_activity where datname ="
                     + " current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()");
             awaitCatchUp();
@@ -104,7 +104,8 @@ class LogicalReplicationIT {
             assertThat(flags(old).put("unstored", "1")).failsWithin(LONG_AWAIT_TIMEOUT);
 
             try (NodeApplication moved = start("new", newUrl, MOVED)) {
-                await().atMost(LONG_AWAIT_TIMEOUT).until(() -> flags(moved).get("unstored").isPresent());
+                await().atMost(LONG_AWAIT_TIMEOUT)
+                        .until(() -> flags(moved).get("unstored").isPresent());
                 old.close();
                 // The record of its run has moved too.
                 refund(moved, "first");

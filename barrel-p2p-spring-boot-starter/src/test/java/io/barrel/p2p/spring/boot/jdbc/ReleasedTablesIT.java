@@ -176,6 +176,14 @@ class ReleasedTablesIT {
         }
 
         @Test
+        void dumpOf1538250StopsTheStartAndIsNamed() throws IOException {
+            Dump older = new Dump(Release.V_1538250, LocalDate.parse("2026-12-30"));
+
+            assertThat(catchThrowable(() -> older.start("till@released", data).close()))
+                    .hasStackTraceContaining("before the upgrade to release 4");
+        }
+
+        @Test
         void tablesWithAnotherStoreIdStopTheStart() {
             int changed = dump.jdbc.update(
                     "update p2p_entry set entry_value = ? where replica = 'identity' and entry_key like 'STORE/%'",

@@ -213,7 +213,10 @@ class CleanStartTests {
     @SpringBootTest(
             classes = App.class,
             webEnvironment = WebEnvironment.NONE,
-            properties = {"spring.config.additional-location=file:src/test/application/", "barrel.p2p.bind-address=127.0.0.1"})
+            properties = {
+                "spring.config.additional-location=file:src/test/application/",
+                "barrel.p2p.bind-address=127.0.0.1"
+            })
     @P2pCleanStart
     static class Base {}
 
