@@ -106,7 +106,7 @@ class LogicalReplicationIT {
             try (NodeApplication moved = start("new", newUrl, MOVED)) {
                 await().atMost(LONG_AWAIT_TIMEOUT)
                         .until(() -> flags(moved).get("unstored").isPresent());
-                old.close();
+                old.context.close();
                 // The record of its run has moved too.
                 refund(moved, "first");
                 refund(moved, "second");
@@ -132,7 +132,7 @@ class LogicalReplicationIT {
                 assertThat(flags(moved).put("new", "1")).succeedsWithin(LONG_AWAIT_TIMEOUT);
                 oldDatabase.update("insert into refund values ('during')");
                 awaitRefunds("during");
-                old.close();
+                old.context.close();
             }
         }
         awaitCatchUp();
