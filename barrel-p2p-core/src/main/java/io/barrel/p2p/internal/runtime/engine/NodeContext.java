@@ -117,7 +117,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
-            checkAgainstDatabase(random);
+            checkAgainstDatabase(node, random);
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew())));
@@ -150,10 +150,22 @@ public final class NodeContext {
         }
     }
 
-    private void checkAgainstDatabase(SecureRandom random) {
+    /** Empties the store of a node that does not run. The lock of its directory makes sure of that. */
+    public static void deleteEntries(SharedState shared) {
+        DataDirectory data = DataDirectory.open(shared.config.dataDir());
+        EntryStore entries = shared.runtime.store(shared.config.dataDir());
+        try {
+            new OpenedStore(entries, shared.storeStatus).clear();
+        } finally {
+            entries.close();
+            data.close();
+        }
+    }
+
+    private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database -> new StartupCheck(database, store, data.path(), random, this::sleep).run(),
+                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(),
                         () -> StartupCheck.skip(data.path()));
     }
 

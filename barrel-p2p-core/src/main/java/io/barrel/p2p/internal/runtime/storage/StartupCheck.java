@@ -4,6 +4,8 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.io.disk.DatabaseStateFile;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.io.storage.SqliteStore;
+import io.barrel.p2p.internal.io.storage.StoreFiles;
 import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
@@ -13,8 +15,10 @@ import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException;
+import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,9 +27,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides whether a data directory may be merged with the {@link SharedStore}, before its entries reach a replica or a
@@ -42,6 +48,7 @@ public final class StartupCheck {
     private final IdentityTable table;
     private final OpenedStore disk;
     private final Path directory;
+    private final NodeId self;
     private final RandomGenerator random;
     private final Consumer<Duration> sleep;
     private final DatabaseStateFile state;
@@ -51,12 +58,14 @@ public final class StartupCheck {
             SharedStoreConfig config,
             OpenedStore disk,
             Path directory,
+            NodeId self,
             RandomGenerator random,
             Consumer<Duration> sleep) {
         this.config = config;
         this.table = new IdentityTable(config.stores().get());
         this.disk = disk;
         this.directory = directory;
+        this.self = self;
         this.random = random;
         this.sleep = sleep;
         this.state = DatabaseStateFile.read(directory)
@@ -110,8 +119,10 @@ public final class StartupCheck {
                     "Start that version, or a later one.",
                     null);
         }
-        if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
-            onOtherStore(chosen);
+        if (chosen == OnConflict.RESET && (disk.isEmpty() || !hasLastWrite(readCurrent()))) {
+            reset();
+        } else if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
+            onOtherStore(rows, chosen);
         } else if (rows.counter(Kind.DIRECTORY, state.directoryId()) < state.counter()) {
             onCounterMissing(readCurrent(), chosen);
         } else if (rows.storeId() != 0) {
@@ -131,17 +142,58 @@ public final class StartupCheck {
         throw new IllegalStateException("reads go to a replica that lags");
     }
 
-    private void onOtherStore(@Nullable OnConflict chosen) {
-        boolean moved =
-                table.isMove(state, config.reconcilePeriod(), (name, last) -> last.hasLineageOf(disk.entries(name)));
-        String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
-                .formatted(directory, state.storeId());
+    /** Whether these are the tables that the directory last wrote to, if it has written to any. */
+    private boolean hasLastWrite(StoreIdentity rows) {
+        return state.storeId() == 0
+                || (rows.storeId() == state.storeId()
+                        && rows.counter(Kind.DIRECTORY, state.directoryId()) >= state.counter());
+    }
+
+    /** Also clears a directory without entries, whose lineage may be that of other tables. */
+    private void reset() {
+        if (!disk.isEmpty()) {
+            // A file named set-aside would be a problem until it is deleted.
+            Path prefix = directory.resolve(SqliteStore.DIRECTORY).resolve("reset-");
+            Path file = StoreFiles.uniqueName(prefix, Instant.ofEpochMilli(table.now()), ".db");
+            disk.store().backup(file);
+            log.atInfo().log(
+                    "The data directory last wrote to other tables, and barrel.p2p.jdbc.store.on-conflict is reset."
+                            + " This node starts from the tables; the directory's {} entries are set aside in {}",
+                    disk.store().entries(),
+                    file);
+        }
+        disk.clear();
+    }
+
+    private void onOtherStore(StoreIdentity rows, @Nullable OnConflict chosen) {
+        // A checkpoint that this node has left behind is no sign that its cluster uses the tables.
+        boolean moved = table.isMove(
+                state,
+                config.reconcilePeriod(),
+                (name, last) -> !last.node().equals(self) && last.hasLineageOf(disk.entries(name)));
+        String cause = !moved && rows.storeId() == 0
+                ? "The tables have entries but no store id, as when a backup from before the upgrade to release 4 is"
+                        + " restored. The data directory " + directory + " has run with a later release."
+                : "The data directory %s last ran with another database or cluster-name (store id %x)."
+                        .formatted(directory, state.storeId());
         if (moved || require(chosen, cause) == OnConflict.MERGE) {
             table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
-            log.atInfo().log("{} This is a move: its entries are merged into the table", cause);
+            logMerge(cause, surplus());
         } else {
             takeTable(cause, surplus());
         }
+    }
+
+    private static void logMerge(String cause, Map<String, List<ReplicaEntry>> surplus) {
+        String counts = DurableStates.NAMES.stream()
+                .map(name -> surplus.getOrDefault(name, List.of()).size() + " of " + DurableStates.noun(name))
+                .collect(Collectors.joining(", and "));
+        log.atLevel(surplus.isEmpty() ? Level.INFO : Level.WARN)
+                .log(
+                        "{} This is a move: its entries are merged into the table, which lacks {}. If a new database"
+                                + " should be a fresh start, set barrel.p2p.jdbc.store.on-conflict=reset",
+                        cause,
+                        counts);
     }
 
     private static OnConflict require(@Nullable OnConflict chosen, String cause) {
@@ -151,7 +203,9 @@ public final class StartupCheck {
                     cause + " Its maps, reminders and jobs may be those of another environment.",
                     "Check the URL of the database. If it is right, start once with"
                             + " barrel.p2p.jdbc.store.on-conflict=table to set the directory's entries aside, or with"
-                            + " barrel.p2p.jdbc.store.on-conflict=merge to add them to this database.",
+                            + " barrel.p2p.jdbc.store.on-conflict=merge to add them to this database."
+                            + " In development, keep barrel.p2p.jdbc.store.on-conflict=reset, so that the tables"
+                            + " always decide.",
                     null);
         }
         return chosen;
