@@ -213,7 +213,6 @@ class TombstoneCapacityTests {
         assertThat(log.events()).map(ILoggingEvent::getFormattedMessage).noneMatch(line -> line.contains("merge"));
     }
 
-
     @Test
     void whatAFormerlyFullNodeLacksIsNotTakenForRemoved() {
         TestNode complete = start(100 * HEAP, false);

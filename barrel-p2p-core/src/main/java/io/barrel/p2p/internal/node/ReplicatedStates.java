@@ -221,7 +221,8 @@ final class ReplicatedStates {
                     node,
                     wallMillis + context.settings.replica().tombstoneRetention().toMillis());
         } else if (!member.status().isPresent()) {
-            absent.onGone(node, Math.min(wallMillis, member.since().toEpochMilli()), member.status() == MemberStatus.LEFT);
+            absent.onGone(
+                    node, Math.min(wallMillis, member.since().toEpochMilli()), member.status() == MemberStatus.LEFT);
         } else {
             absent.onBack(node, wallMillis);
         }

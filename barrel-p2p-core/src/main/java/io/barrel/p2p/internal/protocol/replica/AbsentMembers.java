@@ -52,7 +52,8 @@ public final class AbsentMembers {
 
     private void update(NodeId member, long until, boolean listed) {
         absences.computeIfPresent(
-                member, (name, was) -> new Absence(name, was.since(), Math.min(was.until(), until), listed, was.left()));
+                member,
+                (name, was) -> new Absence(name, was.since(), Math.min(was.until(), until), listed, was.left()));
     }
 
     /** The longest absence. A member that the roster has dropped is given up once the horizon has passed it. */

@@ -115,7 +115,8 @@ final class LineageTracker {
         // Others' entries may be from during the downtime: they waited in a buffer, or came before a second one.
         return isOwn(entry)
                 ? history.isInDoubt(changedAt, true)
-                : !history.isAfterDowntime(changedAt) && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
+                : !history.isAfterDowntime(changedAt)
+                        && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
     }
 
     /** This copy was stale, and has copied another afresh: sets aside what that one lacks. Returns how many entries. */

@@ -1,11 +1,11 @@
 package io.barrel.p2p.internal.protocol.replica;
 
-import org.jspecify.annotations.Nullable;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of this node's copy of a durable replica, which decides whether it can be merged with another
@@ -133,7 +133,6 @@ final class ReplicaHistory {
         save();
     }
 
-
     /** Whether this copy sets aside what a peer lacks. After a short downtime it merges, and so keeps data. */
     boolean isStaleRelativeTo(ReplicaSummary peer) {
         return wasLong && mayHaveMissedRemovalsOf(peer);
@@ -172,7 +171,6 @@ final class ReplicaHistory {
             save();
         }
     }
-
 
     boolean hasDowntime() {
         return downSince != 0;

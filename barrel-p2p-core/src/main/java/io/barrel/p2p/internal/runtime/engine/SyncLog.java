@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.engine;
 
-import java.time.Instant;
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -12,6 +11,7 @@ import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Instant;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

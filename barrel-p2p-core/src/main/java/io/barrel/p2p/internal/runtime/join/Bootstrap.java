@@ -99,8 +99,8 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
         long remaining = waitMillis(node) - idleMillis;
         return remaining <= 0
                 ? Optional.empty()
-                : Optional.of("No other instance serves. This node starts the cluster within " + HumanDuration.of(remaining)
-                        + ", unless one becomes ready. " + loss(node));
+                : Optional.of("No other instance serves. This node starts the cluster within "
+                        + HumanDuration.of(remaining) + ", unless one becomes ready. " + loss(node));
     }
 
     /**

@@ -172,8 +172,8 @@ public final class StoreWriter {
                     values,
                     file -> problems.onSetAside(
                             file,
-                            "A merge with data of another origin (a different cluster, or a node that started alone with an empty disk) has removed or overwritten " + values.size()
-                                    + " entries of " + DurableStates.noun(stateName) + ".",
+                            "A merge with data of another origin (a different cluster, or a node that started alone with an empty disk) has removed or overwritten "
+                                    + values.size() + " entries of " + DurableStates.noun(stateName) + ".",
                             "To restore them, import that file with overwrite."));
         }
     }
