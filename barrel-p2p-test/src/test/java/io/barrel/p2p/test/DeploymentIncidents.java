@@ -168,7 +168,7 @@ final class DeploymentIncidents {
         deployment.verify();
     }
 
-    /** In a partition, a node restarts with the only copy of another's writes. The other side drops tombstones early. */
+    /** In a partition, a node restarts with the only copy of some writes. The other side drops tombstones early. */
     void restartInPartition() {
         deployment.mend();
         while (deployment.nodes(DeployedNode::serves).size() < 3) {
