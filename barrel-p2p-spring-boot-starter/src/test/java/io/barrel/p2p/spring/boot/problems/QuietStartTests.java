@@ -69,11 +69,16 @@ class QuietStartTests {
             if (database.equals("file")) {
                 application.properties("barrel.p2p.jdbc.initialize-schema=always");
             }
+            // Without it, the copy of the entries into new tables is a warning.
+            boolean resets = database.equals("mem");
+            if (resets) {
+                application.properties("barrel.p2p.jdbc.store.on-conflict=reset");
+            }
             try (ConfigurableApplicationContext context = application.run()) {
                 assertThat(context.getBean(P2pMaps.class)
                                 .map("carts", String.class, String.class)
                                 .size())
-                        .isEqualTo(start);
+                        .isEqualTo(resets ? 0 : start);
                 workWithoutProblems(context);
                 // These calls are in flight when the application stops.
                 context.getBean(Shop.class).order(0);
