@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxBroadcast Maximum payload of a broadcast.
  * @param cacheAge How long broadcasts are cached for retransmission.
  * @param cacheBytes Maximum size of the retransmission cache.
- * @param queueLength Maximum queued broadcasts per listener; 65536 unless set.
+ * @param queueLength Maximum queued broadcasts per listener.
  * @param queueBytes Maximum size of a listener's queue.
  * @param listenerThreads Maximum concurrent broadcast listeners.
  */
@@ -23,14 +23,11 @@ public record GossipProperties(
         @DefaultValue("1MB") DataSize maxBroadcast,
         @DefaultValue("60s") Duration cacheAge,
         @DefaultValue("32MB") DataSize cacheBytes,
-        @Nullable Integer queueLength,
+        @DefaultValue("65536") @Nullable Integer queueLength,
         @DefaultValue("16MB") DataSize queueBytes,
         @DefaultValue("64") int listenerThreads) {
 
-    /**
-     * Parameters without a property keep their defaults. The metadata still names 1,024 for the queue length, because
-     * the program of release 1 in src/it checks it.
-     */
+    /** Parameters without a property keep their defaults. */
     GossipConfig config() {
         return GossipConfig.builder()
                 .maxBroadcast(saturated(maxBroadcast))

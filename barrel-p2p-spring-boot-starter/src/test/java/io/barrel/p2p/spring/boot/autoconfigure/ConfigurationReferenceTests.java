@@ -2,7 +2,6 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.gossip.GossipConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +53,10 @@ class ConfigurationReferenceTests {
                 new JsonMapper().readTree(Files.readString(METADATA)).path("properties")) {
             String name = property.path("name").asString();
             if (name.startsWith("barrel.p2p.")) {
-                // The metadata keeps the former default, which a released program checks.
-                String defaultValue = name.equals("barrel.p2p.gossip.queue-length")
-                        ? String.valueOf(GossipConfig.DEFAULT.queueLength())
-                        : text(property.path("defaultValue"));
                 rows.put(
                         name,
-                        defaultValue + " | " + property.path("description").asString(""));
+                        text(property.path("defaultValue")) + " | "
+                                + property.path("description").asString(""));
             }
         }
         return rows;
