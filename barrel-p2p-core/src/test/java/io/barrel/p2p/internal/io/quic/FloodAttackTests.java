@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.wire.AuthFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -105,25 +106,24 @@ class FloodAttackTests {
         fixture.assertUnharmed();
     }
 
+    /** Has a node of its own, whose timeout is so long that the cap is reached first on a busy machine too. */
     @Test
-    void handshakesThatAreLeftHalfOpenAreCappedShedAndForgotten() {
-        int attackers = 4 * MAX_PENDING;
-        RawPeer attacker = fixture.attacker();
-        double shed = fixture.count("transport.handshakes.shed");
-        List<RawConnection> halfOpen = new ArrayList<>();
-        for (int i = 0; i < attackers; i++) {
-            halfOpen.add(fixture.dial(attacker));
-        }
-        eventually().until(() -> {
-            assertThat(fixture.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(MAX_PENDING);
-            // On a busy machine the first may have been shed before the node had received enough to time them out.
-            halfOpen.add(fixture.dial(attacker));
-            return fixture.count("transport.handshakes.shed") > shed
-                    && fixture.refusals().getOrDefault(AuthFailure.HANDSHAKE_TIMEOUT, 0L) >= MAX_PENDING;
-        });
+    void handshakesThatAreLeftHalfOpenAreCappedShedAndForgotten(@TempDir Path base) {
+        try (LoadAttackFixture own = new LoadAttackFixture(base, Duration.ofSeconds(5), MAX_PENDING, RETRY_ABOVE)) {
+            RawPeer attacker = own.attacker();
+            List<RawConnection> halfOpen = new ArrayList<>();
+            eventually().pollInterval(Duration.ofMillis(20)).until(() -> {
+                assertThat(own.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(MAX_PENDING);
+                halfOpen.add(own.dial(attacker));
+                return own.count("transport.handshakes.shed") > 0;
+            });
+            eventually()
+                    .until(() -> own.node.p2p.transport().pendingHandshakes() == 0
+                            && own.refusals().containsKey(AuthFailure.HANDSHAKE_TIMEOUT));
 
-        assertThat(fixture.refusals()).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
-        assertThat(halfOpen).anyMatch(connection -> !connection.isUp());
-        fixture.assertUnharmed();
+            assertThat(own.refusals()).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
+            assertThat(halfOpen).anyMatch(connection -> !connection.isUp());
+            own.assertUnharmed();
+        }
     }
 }

@@ -75,7 +75,7 @@ final class LoadAttackFixture implements AutoCloseable {
         this(base, LONG_TIMEOUT);
     }
 
-    private LoadAttackFixture(Path base, Duration budget, int maxPending, int retryAbove) {
+    LoadAttackFixture(Path base, Duration budget, int maxPending, int retryAbove) {
         this.base = base;
         fixture = new AttackFixture(base);
         node = fixture.node(
