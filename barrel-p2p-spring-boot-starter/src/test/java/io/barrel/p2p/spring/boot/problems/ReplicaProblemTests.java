@@ -50,10 +50,9 @@ class ReplicaProblemTests extends ProblemRows {
         }
 
         assertThat(begins("warning", null)).contains("b@test");
-        endsAfter("restart it with an empty data directory", () -> {
-            b.stop();
+        endsAfter("Repeat the removals", () -> {
             cluster.network.heal();
-            b.store(new MemoryStore()).start();
+            cluster.advance(Duration.ofMinutes(10));
             // No node can tell that it was done, so the problem lasts an hour.
             cluster.advance(Duration.ofHours(1));
         });
