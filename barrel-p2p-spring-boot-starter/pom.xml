@@ -219,6 +219,8 @@
                         <include>**/boot/schedule/*.java</include>
                         <include>**/boot/service/*.java</include>
                         <include>**/boot/shedlock/*.java</include>
+                        <include>**/boot/test/P2pCleanStart.java</include>
+                        <include>**/boot/test/package-info.java</include>
                     </sourceFileIncludes>
                     <sourceFileExcludes>
                         <exclude>**/*Configuration.java</exclude>
