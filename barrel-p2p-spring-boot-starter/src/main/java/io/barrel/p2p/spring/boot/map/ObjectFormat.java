@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.map;
 
 import io.barrel.p2p.internal.client.map.VerifyingFormat;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.PayloadCheck;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
@@ -29,7 +30,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
     private final TypedPayloads payloads;
     private final Type type;
     private final Text text;
-    private final @Nullable JsonRoundTrip json;
+    private final @Nullable PayloadCheck check;
 
     ObjectFormat(PayloadWriter writer, PayloadConverter converter, Type type, Text text) {
         this.writer = writer;
@@ -37,9 +38,10 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
         this.type = type;
         this.text = text;
         boolean verbatim = type == String.class || type == byte[].class || type == ByteBuffer.class;
-        this.json = !verbatim && converter instanceof JacksonPayloadConverter jackson
-                ? new JsonRoundTrip(jackson, type)
-                : null;
+        this.check = !verbatim && converter instanceof JacksonPayloadConverter jackson ? jackson.check() : null;
+        if (check != null) {
+            check.declared(type, true);
+        }
     }
 
     /** Whether the type is {@code Object}, or another supertype of {@code String}. */
@@ -98,8 +100,8 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
                     : Optional.of("the PayloadConverter does not read this text as text. Make it read what the"
                             + " PayloadWriter writes for a String, or use a map of String");
         }
-        if (json != null) {
-            return json.verify(object, bytes);
+        if (check != null) {
+            return check.isSound(object, type) ? Optional.empty() : check.refusalOfEntry(object, bytes, type);
         }
         convert(bytes);
         return Optional.empty();

@@ -44,9 +44,6 @@ public final class P2pReminders {
     private final Function<String, Optional<ConvertedPayload>> listeners;
     private final @Nullable PayloadCheck check;
 
-    /** The classes that listeners declare and have read, and of which one object stands for all. */
-    private final Set<Type> readable = ConcurrentHashMap.newKeySet();
-
     /** The methods whose call in a transaction was logged. */
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -68,8 +65,9 @@ public final class P2pReminders {
      * transaction logs a warning: see {@link #scheduleAfterCommit}.
      *
      * @param payload what the listener receives; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
-     * @throws IllegalArgumentException if it cannot be serialized, is too large, would lose state in JSON, or cannot
-     *     be read by the listener that this application has for the topic
+     * @throws IllegalArgumentException if it cannot be serialized, is too large, has state but is written as
+     *     <code>{}</code>, or cannot be read by the listener that this application has for the topic. A payload that
+     *     loses only some fields is scheduled, and reported as the problem {@code payload_not_serializable}
      */
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object payload) {
         CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(topic, reminder, payload));
@@ -109,27 +107,25 @@ public final class P2pReminders {
     }
 
     private Reminder withPayload(String topic, Reminder reminder, @Nullable Object payload) {
-        ByteBuffer bytes = payloads.of(payload);
+        ByteBuffer bytes = payloads.unchecked(payload);
         Reminder complete = reminder.payload(RawPayload.bytes(bytes.duplicate()));
         ConvertedPayload listener = listeners.apply(topic).orElse(null);
-        Type declared = listener == null ? Object.class : listener.type();
         String refusal = "The reminder of the topic " + topic + " is refused, because ";
-        Optional<String> loss = check == null ? Optional.empty() : check.lostState(payload, declared);
-        if (loss.isPresent()) {
-            throw new IllegalArgumentException(refusal + loss.get());
+        if (check != null && payload != null) {
+            Type type = listener == null ? payload.getClass() : listener.type();
+            if (check.isSound(payload, type)) {
+                return complete;
+            }
+            check.refusalOfReminder(payload, bytes, type).ifPresent(loss -> {
+                throw new IllegalArgumentException(refusal + loss);
+            });
         }
-        boolean typical = payload != null
-                && payload.getClass() == declared
-                && (check == null || check.isSound(payload.getClass()));
         try {
-            if (listener != null && !(typical && readable.contains(declared))) {
+            if (listener != null) {
                 listener.of(bytes.asReadOnlyBuffer());
             }
         } catch (PayloadException e) {
             throw new IllegalArgumentException(refusal + "its listener cannot read it: " + e.getMessage(), e);
-        }
-        if (typical) {
-            readable.add(declared);
         }
         return complete;
     }

@@ -193,7 +193,7 @@ class P2pMapsTests {
         assertThat(times.get(berlin).orElseThrow()).isEqualTo(berlin);
         assertThat(times.get(times.snapshot().keySet().iterator().next())).isPresent();
         assertThat(optional.get("k")).contains(Optional.empty());
-        assertThat(output).doesNotContain("fewer properties");
+        assertThat(output).doesNotContain("loses the value");
     }
 
     @Test
@@ -204,7 +204,7 @@ class P2pMapsTests {
         done(pets.put("b", List.of(new Dog())));
         assertThat(pets.get("a").orElseThrow()).singleElement().isExactlyInstanceOf(Animal.class);
         assertThat(output)
-                .containsOnlyOnce("$Animal> is read back with fewer properties")
+                .containsOnlyOnce("$Dog loses the value of its field breed")
                 .doesNotContain(SECRET);
     }
 

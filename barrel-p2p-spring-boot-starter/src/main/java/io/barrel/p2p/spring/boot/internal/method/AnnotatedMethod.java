@@ -23,6 +23,7 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Nullness;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
 /** A method of a bean with an annotation such as {@code @P2pListener}. Compared by identity. */
@@ -108,7 +109,8 @@ public final class AnnotatedMethod {
     /** The header that a parameter receives; null if it is not a header parameter. */
     @Nullable
     HeaderParameter header(int parameter) {
-        return HeaderParameter.of(method.getParameters()[parameter], isNullable(parameter));
+        Class<?> type = ResolvableType.forType(parameterTypes().get(parameter)).toClass();
+        return HeaderParameter.of(method.getParameters()[parameter], type, isNullable(parameter));
     }
 
     /** Whether the method throws if a parameter is null, as Kotlin functions do. */

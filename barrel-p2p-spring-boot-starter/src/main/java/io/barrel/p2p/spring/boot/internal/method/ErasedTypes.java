@@ -23,9 +23,10 @@ final class ErasedTypes {
 
     private ErasedTypes() {}
 
-    /** Whether a type is a raw generic class, which does not reveal the type of its elements. */
+    /** Whether a type is a raw generic class or an array of one, which does not reveal the type of its elements. */
     static boolean isErased(Type type) {
-        return type instanceof Class<?> raw && raw.getTypeParameters().length > 0;
+        return type instanceof Class<?> raw
+                && (raw.getTypeParameters().length > 0 || (raw.isArray() && isErased(raw.componentType())));
     }
 
     /** The same mapper, but objects of a type with subtypes always include their subtype. */

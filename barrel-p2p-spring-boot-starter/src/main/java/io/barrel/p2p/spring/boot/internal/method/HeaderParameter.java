@@ -26,10 +26,10 @@ record HeaderParameter(@Nullable String name, @Nullable String defaultValue, Cla
     private static final String ANNOTATIONS = "org.springframework.messaging.handler.annotation.";
 
     /** Reads the annotations of a parameter; null if it has neither. */
-    static @Nullable HeaderParameter of(Parameter parameter, boolean nullable) {
+    static @Nullable HeaderParameter of(Parameter parameter, Class<?> type, boolean nullable) {
         MergedAnnotations annotations = MergedAnnotations.from(parameter);
         if (annotations.isPresent(ANNOTATIONS + "Headers")) {
-            return new HeaderParameter(null, null, parameter.getType(), nullable);
+            return new HeaderParameter(null, null, type, nullable);
         }
         MergedAnnotation<?> header = annotations.get(ANNOTATIONS + "Header");
         if (!header.isPresent()) {
@@ -40,7 +40,7 @@ record HeaderParameter(@Nullable String name, @Nullable String defaultValue, Cla
         return new HeaderParameter(
                 name.isEmpty() ? parameter.getName() : name,
                 defaultValue,
-                parameter.getType(),
+                type,
                 nullable || !header.getBoolean("required"));
     }
 

@@ -54,7 +54,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     /** As {@link #convert}, but an unknown enum value or subtype is an error. */
-    public @Nullable Object convertStrictly(ByteBuffer payload, Type type) {
+    @Nullable
+    Object convertStrictly(ByteBuffer payload, Type type) {
         return readers.computeIfAbsent(type, this::reader).readStrictly(payload);
     }
 
@@ -75,7 +76,9 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     /** As {@link #write}, for a payload: a class that does not survive it is reported. */
     public ByteBuffer send(@Nullable Object value, Type type) {
         ByteBuffer payload = write(value, type);
-        check.sending(value);
+        if (value != null) {
+            check.sending(value, payload, type);
+        }
         return payload;
     }
 

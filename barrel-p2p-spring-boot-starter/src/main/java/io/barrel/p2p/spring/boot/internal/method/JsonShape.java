@@ -1,16 +1,19 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -18,6 +21,7 @@ import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
@@ -25,7 +29,9 @@ import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.ser.impl.UnknownSerializer;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * What a mapper writes and reads of one type. The state of the type is what the same mapper would write if it saw all
@@ -35,134 +41,142 @@ import tools.jackson.databind.ser.BeanPropertyWriter;
 final class JsonShape {
 
     /**
-     * Something that may keep an object from arriving as it was sent.
+     * A field that holds state.
      *
-     * @param reason the cause and the fix
-     * @param field the field that is not written or not set; null if the type cannot be read at all
-     * @param onRead whether it occurs on deserialization, and so affects only receivers that declare this class
-     * @param evident whether the type alone shows it; otherwise the field may be derived from others
+     * @param owner the class of the objects, which may inherit the field
+     * @param transferred whether Jackson writes and sets a property of its name
      */
-    record Defect(Class<?> type, String reason, @Nullable BeanPropertyWriter field, boolean onRead, boolean evident) {}
+    record StateField(Class<?> owner, Field field, BeanProperty property, boolean transferred) {
 
-    private static final List<Class<? extends Annotation>> CUSTOM =
-            List.of(JsonSerialize.class, JsonDeserialize.class, JsonTypeInfo.class, JsonIgnoreProperties.class);
+        @Nullable
+        Object of(Object object) {
+            return ReflectionUtils.getField(field, object);
+        }
+
+        /** Whether an annotation of this field leaves out a property of its value. */
+        boolean ignores(String name) {
+            JsonIgnoreProperties ignored = property.getAnnotation(JsonIgnoreProperties.class);
+            JsonIncludeProperties included = property.getAnnotation(JsonIncludeProperties.class);
+            return (ignored != null && List.of(ignored.value()).contains(name))
+                    || (included != null && !List.of(included.value()).contains(name));
+        }
+    }
 
     final Class<?> raw;
-    final List<Defect> defects = new ArrayList<>();
 
-    /** The types of its properties or elements. */
+    /** By their names in JSON. */
+    final Map<String, StateField> fields = new LinkedHashMap<>();
+
+    /** The types of its properties, keys or elements. */
     final List<JavaType> nested = new ArrayList<>();
 
-    /** The written properties that may hold further objects. */
-    final List<BeanPropertyWriter> properties = new ArrayList<>();
+    /** Whether it has a serializer of its own or belongs to the JDK, so that its fields are not compared. */
+    boolean opaque;
 
-    /** Whether only an object shows which class stands for this type. */
-    boolean open;
+    /** Whether it has state, but is written as <code>{}</code>. */
+    boolean writtenEmpty;
 
-    private final JavaType type;
+    /** Whether it is a simple value, a record or a container, whose objects all behave alike in JSON. */
+    boolean uniform;
 
-    JsonShape(JavaType type, JsonMapper mapper, JsonMapper allFields) {
-        this.type = type;
+    /** Why Jackson cannot create objects of it, and the fix. */
+    @Nullable
+    String unreadable;
+
+    JsonShape(JavaType type, JsonMapper mapper, Supplier<JsonMapper> allFields) {
         this.raw = type.getRawClass();
-        Stream.ofNullable(type.getContentType()).forEach(nested::add);
+        Stream.of(type.getKeyType(), type.getContentType())
+                .filter(Objects::nonNull)
+                .forEach(nested::add);
         try {
-            inspect(mapper, allFields);
+            ValueSerializer<?> serializer = mapper._serializationContext().findValueSerializer(type);
+            Map<String, BeanProperty> written = properties(serializer);
+            opaque = ClassUtil.isJDKClass(raw)
+                    || !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer);
+            Predicate<String> settable = inspectReading(type, mapper, !written.isEmpty());
+            // The fields of a proxy are empty: its state is in its target.
+            if (!opaque
+                    && !raw.getName().contains("$HibernateProxy")
+                    && !raw.getName().contains("$$")) {
+                inspectFields(type, allFields.get(), settable.and(written::containsKey));
+            }
+            writtenEmpty = written.isEmpty() && !fields.isEmpty();
+            uniform = raw.isRecord()
+                    ? !opaque
+                            && written.keySet().equals(fields.keySet())
+                            && written.values().stream().allMatch(JsonShape::isStandard)
+                    : BeanUtils.isSimpleValueType(raw) || type.hasContentType();
         } catch (RuntimeException | LinkageError e) {
             PayloadCheck.logger.debug("The type {} is not checked completely", type, e);
         }
     }
 
-    private void inspect(JsonMapper mapper, JsonMapper allFields) {
-        open = type.isJavaLangObject() || mapper._deserializationContext().findTypeDeserializer(type) != null;
-        Map<String, BeanPropertyWriter> written = written(mapper);
-        written.values().stream()
-                .filter(property -> isStandard(property)
-                        && !BeanUtils.isSimpleValueType(property.getType().getRawClass()))
-                .forEach(properties::add);
-        Map<String, BeanProperty> read = read(mapper, this::unreadable);
-        read.values().stream().filter(JsonShape::isStandard).forEach(property -> nested.add(property.getType()));
-        if (defects.isEmpty() && !canCreate(deserializer(mapper), !written.isEmpty())) {
-            unreadable(JsonFailures.cannotCreate(raw));
-        }
-        Map<String, BeanProperty> settable = defects.isEmpty() ? read(allFields, PayloadCheck.logger::debug) : read;
-        // What a delegating creator sets shows only in an object.
-        boolean delegates = defects.isEmpty()
-                && deserializer(mapper) instanceof BeanDeserializerBase bean
-                && bean.getValueInstantiator().canCreateUsingDelegate();
-        boolean passedIn = !delegates
-                && Stream.of(raw.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() > read.size());
-        // The field isOn with isOn() and setOn() is the property "on".
-        List<String> carried = written.values().stream()
-                .filter(property -> read.containsKey(property.getName()))
-                .map(property -> property.getMember().getName())
-                .toList();
-        written(allFields).forEach((name, field) -> {
+    private void inspectFields(JavaType type, JsonMapper allFields, Predicate<String> transferred) {
+        var context = allFields._serializationContext();
+        var description = context.introspectBeanDescription(type);
+        var ignored = context.getConfig().getDefaultPropertyIgnorals(raw, description.getClassInfo());
+        Map<String, BeanProperty> state = properties(context.findValueSerializer(type));
+        state.keySet().removeIf(name -> ignored != null && ignored.getIgnored().contains(name));
+        for (var definition : description.findProperties()) {
+            String name = definition.getName();
+            BeanProperty property = state.get(name);
+            Field field = definition.hasField() ? definition.getField().getAnnotated() : null;
             // Compilers and proxies add fields with a dollar sign.
-            if (!written.containsKey(name)
-                    && !name.contains("$")
-                    && !carried.contains(field.getMember().getName())) {
-                boolean none = written.isEmpty();
-                boolean constant =
-                        Modifier.isFinal(field.getMember().getMember().getModifiers());
-                boolean evident = read.containsKey(name) || (constant ? none && passedIn : none || hasAccessor(field));
-                defects.add(new Defect(raw, JsonFailures.notWritten(raw, name, none), field, false, evident));
-            } else if (written.containsKey(name) && !read.containsKey(name) && settable.containsKey(name)) {
-                defects.add(new Defect(raw, JsonFailures.notSet(raw, name), field, true, passedIn));
+            if (property != null
+                    && field != null
+                    && !isReadOnly(property)
+                    && !field.getName().contains("$")
+                    && field.trySetAccessible()) {
+                fields.put(name, new StateField(raw, field, property, transferred.test(name)));
             }
-        });
-    }
-
-    private void unreadable(String reason) {
-        defects.add(new Defect(raw, reason, null, true, true));
-    }
-
-    private boolean canCreate(ValueDeserializer<?> deserializer, boolean fromProperties) {
-        if (!(deserializer instanceof BeanDeserializerBase bean)) {
-            return open || !(deserializer instanceof AbstractDeserializer);
         }
-        ValueInstantiator creators = bean.getValueInstantiator();
-        return fromProperties
-                ? creators.canCreateUsingDefault()
-                        || creators.canCreateFromObjectWith()
-                        || creators.canCreateUsingDelegate()
-                : creators.canInstantiate();
     }
 
-    private boolean hasAccessor(BeanPropertyWriter field) {
-        Method accessor = ReflectionUtils.findMethod(raw, field.getMember().getName());
-        return accessor != null && !ReflectionUtils.isObjectMethod(accessor);
-    }
-
-    private Map<String, BeanPropertyWriter> written(JsonMapper mapper) {
-        Map<String, BeanPropertyWriter> written = new LinkedHashMap<>();
-        mapper._serializationContext().findValueSerializer(type).properties().forEachRemaining(property -> {
-            if (property instanceof BeanPropertyWriter writer) {
-                written.put(writer.getName(), writer);
-            }
-        });
-        return written;
-    }
-
-    private Map<String, BeanProperty> read(JsonMapper mapper, Consumer<String> onRejection) {
+    /** Returns which properties Jackson can set; all of them if that is not known. */
+    private Predicate<String> inspectReading(JavaType type, JsonMapper mapper, boolean hasProperties) {
         Map<String, BeanProperty> read = new LinkedHashMap<>();
         try {
-            if (deserializer(mapper) instanceof BeanDeserializerBase bean) {
+            var context = mapper._deserializationContext();
+            ValueDeserializer<?> deserializer = context.findContextualValueDeserializer(type, null);
+            if (deserializer instanceof BeanDeserializerBase bean) {
                 bean.properties().forEachRemaining(property -> read.put(property.getName(), property));
+                read.values().stream().filter(JsonShape::isStandard).forEach(each -> nested.add(each.getType()));
+                ValueInstantiator creators = bean.getValueInstantiator();
+                if (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) {
+                    return read::containsKey;
+                }
+                boolean creatable = hasProperties ? creators.canCreateUsingDelegate() : creators.canInstantiate();
+                unreadable = creatable ? null : JsonFailures.cannotCreate(raw);
+            } else if (deserializer instanceof AbstractDeserializer && context.findTypeDeserializer(type) == null) {
+                unreadable = JsonFailures.cannotCreate(raw);
             }
         } catch (InvalidDefinitionException e) {
             // No payload is involved, so the message has no values.
-            String fix = ". Change the class that Jackson names, or register a deserializer for it";
-            onRejection.accept("Jackson rejects " + type.toCanonical() + ": " + e.getOriginalMessage() + fix);
+            unreadable = "Jackson rejects " + type.toCanonical() + ": " + e.getOriginalMessage()
+                    + ". Change the class that Jackson names, or register a deserializer for it";
         }
-        return read;
+        return name -> true;
     }
 
-    private ValueDeserializer<?> deserializer(JsonMapper mapper) {
-        return mapper._deserializationContext().findContextualValueDeserializer(type, null);
+    private static Map<String, BeanProperty> properties(ValueSerializer<?> serializer) {
+        Map<String, BeanProperty> properties = new LinkedHashMap<>();
+        serializer.properties().forEachRemaining(property -> properties.put(property.getName(), property));
+        return properties;
+    }
+
+    private static boolean isReadOnly(BeanProperty property) {
+        JsonProperty annotation = property.getAnnotation(JsonProperty.class);
+        return annotation != null && annotation.access() == JsonProperty.Access.READ_ONLY;
     }
 
     /** Whether no annotation of a property changes how its value is written or read. */
     private static boolean isStandard(BeanProperty property) {
-        return CUSTOM.stream().allMatch(annotation -> property.getAnnotation(annotation) == null);
+        return Stream.of(
+                        JsonSerialize.class,
+                        JsonDeserialize.class,
+                        JsonTypeInfo.class,
+                        JsonIgnoreProperties.class,
+                        JsonFormat.class)
+                .allMatch(annotation -> property.getAnnotation(annotation) == null);
     }
 }

@@ -1,112 +1,222 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import static io.barrel.p2p.spring.boot.internal.method.PayloadComparison.UNTYPED;
+
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
-import io.barrel.p2p.spring.boot.internal.method.JsonShape.Defect;
+import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.time.temporal.Temporal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.function.SingletonSupplier;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.MapperFeature;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.ser.BeanPropertyWriter;
 
 /**
- * Finds the types of payloads whose state would be lost, or that cannot be read back, for all features. Each type is
- * inspected once. An object is looked at only if its class leaves a doubt. Texts name classes and fields, never values.
- * Any thread but the loop.
+ * Reads payloads back, for all features, and reports each {@linkplain PayloadComparison difference} as a warning. An
+ * error of the check is logged and fails no call. Any thread but the loop.
  */
 public final class PayloadCheck {
 
     static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.method.PayloadCheck");
 
-    /** How many types of a declaration, or doubtful objects of a payload, are looked at. This also ends cycles. */
-    private static final int MAX_PARTS = 1000;
+    /** How many types of a declaration are looked at. Generic types can nest without end. */
+    private static final int MAX_TYPES = 1000;
+
+    private static final int FIRST_SAMPLES = 32;
+
+    /** A prime, so that it does not keep step with messages that alternate. */
+    private static final int SAMPLE_INTERVAL = 101;
+
+    /** How many levels of a message, and how many elements of each container, are searched for a new class. */
+    private static final int PEEK = 4;
+
+    private static final long CLOCK_TICK_NANOS = 1_000_000;
+    private static final Pattern EMPTY_OBJECT = Pattern.compile("\\{\\s*}");
 
     private final JacksonPayloadConverter converter;
-    private final BeanFactory beans;
+    private final PayloadProblems problems;
     private final JsonMapper mapper;
     private final SingletonSupplier<JsonMapper> allFields;
-    private final Map<JavaType, JsonShape> shapes = new ConcurrentHashMap<>();
-    private final Map<Class<?>, Boolean> sound = new ConcurrentHashMap<>();
+    private final Map<Type, JsonShape> shapes = new ConcurrentHashMap<>();
     private final Set<List<Object>> declared = ConcurrentHashMap.newKeySet();
-    private final Set<Class<?>> sent = ConcurrentHashMap.newKeySet();
+    private final Map<Class<?>, AtomicLong> sent = new ConcurrentHashMap<>();
+    private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
+    
+
+    /** For each class of which a complete object has arrived whole, whether that holds for all its objects. */
+    private final Map<Class<?>, Boolean> sound = new ConcurrentHashMap<>();
 
     PayloadCheck(JacksonPayloadConverter converter, JsonMapper mapper, BeanFactory beans) {
         this.converter = converter;
-        this.beans = beans;
+        this.problems = new PayloadProblems(beans);
         this.mapper = mapper;
         this.allFields = SingletonSupplier.of(() -> mapper.rebuild()
                 .changeDefaultVisibility(visibility -> visibility.withFieldVisibility(Visibility.ANY))
-                .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
                 .build());
     }
 
-    /** Reports what a declared type shows. It is that of payloads which this node receives, or else sends. */
+    /** Reports what a declared type shows without a value. This node receives such payloads, or else sends them. */
     public void declared(Type type, boolean received) {
         if (declared.add(List.of(type, received))) {
-            shapes(type)
-                    .flatMap(shape -> shape.defects.stream())
-                    .filter(Defect::evident)
-                    .forEach(defect -> report(defect.type(), defect.reason(), received || !defect.onRead()));
+            shapes(type).forEach(shape -> {
+                Stream.ofNullable(shape.unreadable).forEach(reason -> problems.report(shape.raw, reason, received));
+                // A final field may be a constant, such as a logger.
+                problems.lost(shape.raw, true, shape.fields.values().stream()
+                                .filter(state -> shape.writtenEmpty
+                                        && !Modifier.isFinal(state.field().getModifiers()))
+                                .toList());
+            });
         }
     }
 
-    /** Reports what the first object of each class in a payload shows. */
-    public void sending(@Nullable Object payload) {
-        for (Object part : doubtfulParts(payload)) {
-            if (sent.add(part.getClass())) {
-                declared(part.getClass(), false);
-                losses(part).forEach(loss -> report(loss.type(), loss.reason(), !loss.onRead()));
-            }
+    /** Whether a payload is known to arrive whole as a type, without a look at it. */
+    public boolean isSound(Object payload, Type type) {
+        return payload.getClass() == type && sound.getOrDefault(payload.getClass(), false);
+    }
+
+    /** Compares a sample of messages. */
+    void sending(Object payload, ByteBuffer json, Type type) {
+        if (!isVerbatim(payload) && !isSound(payload, type) && attempt(() -> isSampled(payload), false)) {
+            compare(payload, type, read(json, type));
         }
+    }
+
+    private boolean isSampled(Object payload) {
+        long count = sent.computeIfAbsent(payload.getClass(), any -> new AtomicLong())
+                .incrementAndGet();
+        return hasNewClass(payload, PEEK) || count <= FIRST_SAMPLES || count % SAMPLE_INTERVAL == 0;
+    }
+
+    /** The class of a list or an envelope says nothing about its content, so this looks at the first parts. */
+    private boolean hasNewClass(@Nullable Object value, int depth) {
+        Object part = PayloadComparison.unwrap(value);
+        if (part == null || depth < 0 || PayloadComparison.mayBeLazy(part)) {
+            return false;
+        }
+        Stream<?> children = PayloadComparison.isContainer(part)
+                ? PayloadComparison.elements(part, PEEK).stream()
+                : shape(part.getClass()).fields.values().stream()
+                        .filter(StateField::transferred)
+                        .map(field -> field.of(part));
+        return seen.add(part.getClass()) || children.anyMatch(child -> hasNewClass(child, depth - 1));
     }
 
     /**
-     * Returns which state of a payload is lost, and the fix; empty if none is.
-     *
-     * @param readAs the type that the receiver declares; {@code Object} if it is not known
+     * Compares the payload of a reminder. Returns the cause and the fix if it loses state and is written as
+     * <code>{}</code>. Other losses only warn, because a lost field cannot be told from a memoized one.
      */
-    public Optional<String> lostState(@Nullable Object payload, Type readAs) {
-        return doubtfulParts(payload).stream()
-                .flatMap(this::losses)
-                .filter(loss -> !loss.onRead() || shapes(readAs).anyMatch(shape -> shape.raw == loss.type()))
-                .map(Defect::reason)
-                .findFirst();
+    public Optional<String> refusalOfReminder(Object payload, ByteBuffer json, Type type) {
+        awaitClockTick(payload);
+        return compare(payload, type, isVerbatim(payload) ? payload : read(json, type))
+                .filter(loss -> isEmptyObject(json));
     }
 
-    /** Whether the class alone shows that its objects arrive complete. */
-    public boolean isSound(Class<?> type) {
-        return sound.computeIfAbsent(
-                type, root -> shapes(root).allMatch(shape -> !shape.open && shape.defects.isEmpty()));
+    /** As {@link #refusalOfReminder}, but also refuses a value that the type cannot read. */
+    public Optional<String> refusalOfEntry(Object value, ByteBuffer json, Type type) {
+        awaitClockTick(value);
+        try {
+            Object copy = converter.convert(json, type);
+            if (copy == null) {
+                return Optional.of(JsonFailures.notAnEntry(value.getClass(), type));
+            }
+            Optional<String> loss = compare(value, type, copy);
+            // The ordinary read leaves out unknown subtypes, which are meant to come from another release.
+            loss.ifPresent(any -> converter.convertStrictly(json, type));
+            return loss.filter(any -> isEmptyObject(json));
+        } catch (JacksonException e) {
+            return Optional.of(JsonFailures.explain(e).orElse(JsonFailures.notAnEntry(value.getClass(), type)));
+        }
     }
 
-    private JsonShape shape(Type type) {
-        return shapes.computeIfAbsent(
-                mapper.constructType(type), key -> new JsonShape(key, mapper, allFields.obtain()));
+    /** A field that the clock initializes must differ in every call, or a refusal would be a matter of chance. */
+    private void awaitClockTick(Object value) {
+        long start = System.nanoTime();
+        while (shape(value.getClass()).writtenEmpty && System.nanoTime() - start < CLOCK_TICK_NANOS) {
+            LockSupport.parkNanos(CLOCK_TICK_NANOS);
+        }
+    }
+
+    private static boolean isVerbatim(Object payload) {
+        return payload instanceof String || payload instanceof byte[] || payload instanceof ByteBuffer;
+    }
+
+    private static boolean isEmptyObject(ByteBuffer json) {
+        return EMPTY_OBJECT
+                .matcher(StandardCharsets.UTF_8.decode(json.duplicate()))
+                .matches();
+    }
+
+    /** Reports all differences, and returns the first report. */
+    private Optional<String> compare(Object payload, Type type, @Nullable Object copy) {
+        if (isVerbatim(payload)) {
+            return Optional.empty();
+        }
+        return attempt(
+                () -> {
+                    PayloadComparison comparison = new PayloadComparison(this);
+                    var differences = comparison.compare(payload, copy, null, 0);
+                    if (differences.isEmpty() && comparison.complete && payload.getClass() == type) {
+                        sound.computeIfAbsent(
+                                payload.getClass(), root -> shapes(root).allMatch(shape -> shape.uniform));
+                    }
+                    Map<Type, List<@Nullable StateField>> byClass = new LinkedHashMap<>();
+differences.forEach(field -> byClass.computeIfAbsent(field == null ? type : field.owner(), any -> new ArrayList<>()).add(field));
+List<String> reasons = new ArrayList<>();
+byClass.forEach((owner, fields) -> reasons.add(problems.lost(owner, shape(owner).writtenEmpty, fields)));
+return reasons.stream().findFirst();
+                },
+                Optional.empty());
+    }
+
+    private @Nullable Object read(ByteBuffer json, Type type) {
+        return ErasedTypes.isErased(type) ? UNTYPED : attempt(() -> converter.convert(json, type), UNTYPED);
+    }
+
+    /** Returns {@link PayloadComparison#UNTYPED} if the class cannot be read. */
+    Object copyAsOwnClass(Object part) {
+        Class<?> type = part.getClass();
+        declared(type, false);
+        return attempt(() -> Objects.requireNonNull(converter.convert(converter.write(part, type), type)), UNTYPED);
+    }
+
+    /** Without quotes, so that a number is equal to the key of a map that it has become. */
+    String json(Object value) {
+        return mapper.writeValueAsString(value).replace("\"", "");
+    }
+
+    JsonShape shape(Type type) {
+        return shapes.computeIfAbsent(type, key -> new JsonShape(mapper.constructType(key), mapper, allFields));
     }
 
     /** Those of a type and of the types nested in it. */
     private Stream<JsonShape> shapes(Type root) {
-        List<JavaType> types = new ArrayList<>(List.of(mapper.constructType(root)));
-        for (int i = 0; i < types.size() && i < MAX_PARTS; i++) {
+        List<Type> types = new ArrayList<>(List.of(root));
+        for (int i = 0; i < types.size() && i < MAX_TYPES; i++) {
             shape(types.get(i)).nested.stream()
                     .filter(type -> !types.contains(type))
                     .forEach(types::add);
@@ -114,92 +224,12 @@ public final class PayloadCheck {
         return types.stream().map(this::shape);
     }
 
-    /** The objects in a payload, itself included, whose classes are not {@linkplain #isSound sound}. */
-    private List<Object> doubtfulParts(@Nullable Object payload) {
-        List<Object> parts = new ArrayList<>();
-        for (int i = -1; i < parts.size(); i++) {
-            (i < 0 ? Stream.ofNullable(payload) : children(parts.get(i)))
-                    .filter(part -> part != null && !isSound(part.getClass()))
-                    .limit(MAX_PARTS - parts.size())
-                    .forEach(parts::add);
-        }
-        return parts;
-    }
-
-    private Stream<?> children(Object part) {
-        if (part instanceof Map<?, ?> map) {
-            return map.values().stream();
-        }
-        if (part instanceof Collection<?> collection) {
-            return collection.stream();
-        }
-        if (part instanceof Object[] array) {
-            return Stream.of(array);
-        }
-        return part instanceof Optional<?> optional
-                ? optional.stream()
-                : shape(part.getClass()).properties.stream()
-                        .flatMap(property -> Stream.ofNullable(get(property, part)));
-    }
-
-    /** The fields that an object loses when it is read back as its own class. */
-    private Stream<Defect> losses(Object part) {
-        SingletonSupplier<Optional<Object>> copy = SingletonSupplier.of(() -> copy(part));
-        return shape(part.getClass()).defects.stream()
-                .filter(defect -> defect.field() != null
-                        && copy.obtain()
-                                .map(read -> isLost(defect, part, read))
-                                .orElse(defect.evident() && !defect.onRead()));
-    }
-
-    private Optional<Object> copy(Object part) {
+    private static <T extends @Nullable Object> T attempt(Supplier<T> step, T fallback) {
         try {
-            return Optional.ofNullable(converter.convert(converter.write(part, part.getClass()), part.getClass()));
-        } catch (RuntimeException e) {
-            logger.debug("A {} cannot be read as its own class", part.getClass(), ConversionFailures.redact(e));
-            return Optional.empty();
+            return step.get();
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            logger.debug("A payload is not compared completely", ConversionFailures.redact(e));
+            return fallback;
         }
-    }
-
-    /** Only simple values are compared. Others may lack {@code equals}, and a time may come back in another zone. */
-    private static boolean isLost(Defect defect, Object original, Object copy) {
-        if (defect.field() == null || (!defect.evident() && original.equals(copy))) {
-            return false;
-        }
-        Object written = get(defect.field(), original);
-        Object read = get(defect.field(), copy);
-        if (written != null && BeanUtils.isSimpleValueType(written.getClass()) && !(written instanceof Temporal)) {
-            return !written.toString().equals(String.valueOf(read));
-        }
-        return ObjectUtils.isEmpty(read) && !ObjectUtils.isEmpty(written);
-    }
-
-    private static @Nullable Object get(BeanPropertyWriter property, Object owner) {
-        try {
-            return property.get(owner);
-        } catch (Exception e) {
-            logger.debug("The property {} is not checked", property.getName(), ConversionFailures.redact(e));
-            return null;
-        }
-    }
-
-    /**
-     * Raises the problem of a type, unless it has a warning already.
-     *
-     * @param reason the cause, a full stop, and the fix
-     * @param warning false for advice: a sender's class that cannot be read is harmless if receivers declare another
-     */
-    public void report(Type type, String reason, boolean warning) {
-        String name = type.getTypeName();
-        String[] text = reason.split("\\. ", 2);
-        String cause = "A payload does not survive serialization: " + text[0] + ".";
-        ProblemCode code = ProblemCode.PAYLOAD_NOT_SERIALIZABLE;
-        Problem problem = warning
-                ? code.warning(name, cause, text[1] + ".")
-                : code.advice(name, cause, text[1] + ", unless the receivers declare another class.");
-        beans.getBeanProvider(BarrelP2p.class).stream()
-                .map(BarrelP2p::problems)
-                .filter(problems -> problems.snapshot().stream().noneMatch(known -> name.equals(known.subject())))
-                .forEach(problems -> problems.raise(problem));
     }
 }

@@ -16,18 +16,11 @@ public record ReturnType(Type type, boolean async) {
 
     /** Reads a declared return type. */
     public static ReturnType of(Type declared) {
-        ResolvableType returned = ResolvableType.forType(declared);
-        boolean async = CompletionStage.class.isAssignableFrom(returned.toClass());
-        return new ReturnType(type(async ? returned.as(CompletionStage.class).getGeneric() : returned), async);
-    }
-
-    /** The complete type: in a {@code CompletableFuture<T>} the variable may stand for a list with an element type. */
-    private static Type type(ResolvableType value) {
-        Class<?> type = value.toClass();
-        ResolvableType[] generics = value.getGenerics();
-        return value.getType() instanceof Class || type.isArray() || generics.length == 0
-                ? type
-                : ResolvableType.forClassWithGenerics(type, generics).getType();
+        boolean async = CompletionStage.class.isAssignableFrom(
+                ResolvableType.forType(declared).toClass());
+        return new ReturnType(
+                async ? DeclaredTypes.resolve(CompletionStage.class.getTypeParameters()[0], declared) : declared,
+                async);
     }
 
     /** Whether the value is itself a future or the like, which cannot be sent. */

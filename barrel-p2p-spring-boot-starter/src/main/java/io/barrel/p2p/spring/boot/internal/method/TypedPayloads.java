@@ -32,6 +32,15 @@ public final class TypedPayloads {
 
     /** The payload for a value. Throws {@link IllegalArgumentException} if it cannot be written. */
     public ByteBuffer of(@Nullable Object value) {
+        ByteBuffer payload = unchecked(value);
+        if (value != null && writer instanceof JacksonPayloadConverter json) {
+            json.check().sending(value, payload, value.getClass());
+        }
+        return payload;
+    }
+
+    /** As {@link #of}, for a caller that runs the {@link PayloadCheck} itself. */
+    public ByteBuffer unchecked(@Nullable Object value) {
         if (value == null) {
             return EMPTY;
         }
@@ -45,9 +54,7 @@ public final class TypedPayloads {
             return StandardCharsets.UTF_8.encode(text);
         }
         try {
-            return writer instanceof JacksonPayloadConverter json
-                    ? json.send(value, value.getClass())
-                    : writer.write(value, value.getClass());
+            return writer.write(value, value.getClass());
         } catch (IOException | RuntimeException e) {
             Throwable cause = ConversionFailures.redact(e);
             throw new IllegalArgumentException(

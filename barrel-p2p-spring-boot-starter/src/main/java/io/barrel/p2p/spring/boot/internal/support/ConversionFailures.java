@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.support;
 import io.barrel.p2p.internal.base.text.Redaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.core.convert.ConversionFailedException;
@@ -43,6 +44,10 @@ public final class ConversionFailures {
         static String details(Throwable failure) {
             if (!(failure instanceof JacksonException json)) {
                 return "";
+            }
+            String cycle = JsonFailures.cycle(json).stream().map(Json::step).collect(Collectors.joining());
+            if (!cycle.isEmpty()) {
+                return " at $" + cycle + ": the objects form a cycle. Break it with @JsonIgnore or @JsonBackReference";
             }
             List<String> details = new ArrayList<>();
             Class<?> type = type(json);

@@ -1,11 +1,17 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.core.KotlinDetector;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JacksonException.Reference;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.InvalidTypeIdException;
@@ -54,17 +60,32 @@ public final class JsonFailures {
                 + " constructor without parameters, or annotate one with @JsonCreator";
     }
 
-    /** For a field that Jackson does not see, or for all fields of a class. */
-    public static String notWritten(Class<?> type, String field, boolean all) {
-        return type.getTypeName() + " is written "
-                + (all ? "as {}, so all its fields are lost" : "without its field " + field)
-                + ". Add getters, annotate the fields with @JsonProperty, or make it a record. Make a field transient"
-                + " if it is not to be sent";
+    /** For a class whose objects are read back with other values. */
+    public static String loses(Type type, String fields, boolean writtenEmpty) {
+        return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of " + fields
+                + ". Add getters, and setters or a @JsonCreator, or make it a record. If a base class is declared in"
+                + " its place, annotate that with @JsonTypeInfo and @JsonSubTypes. Make a field transient if it is not"
+                + " to be sent";
     }
 
-    /** For a property that Jackson writes, but cannot set. */
-    public static String notSet(Class<?> type, String property) {
-        return type.getTypeName() + " is read without its property " + property + ", which Jackson cannot set. Add a"
-                + " setter, annotate a constructor that takes it with @JsonCreator, or make the class a record";
+    /** For a value that the type of its map cannot read. */
+    public static String notAnEntry(Class<?> value, Type type) {
+        return "what is written for a " + value.getTypeName() + " cannot be deserialized as " + type.getTypeName()
+                + ". Declare the map with the type of its entries, and give that type a constructor or @JsonCreator"
+                + " that accepts its own JSON";
+    }
+
+    /** The path of a failure to write, up to the first reference back to an object on it; empty without a cycle. */
+    static List<Reference> cycle(JacksonException failure) {
+        List<Reference> path = failure.getPath();
+        Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Reference> round = path.stream()
+                .takeWhile(step -> step.from() instanceof Class || owners.add(step.from()))
+                .toList();
+        String message = String.valueOf(failure.getOriginalMessage());
+        return message.startsWith("Direct self-reference")
+                        || (message.contains("nesting depth") && round.size() < path.size())
+                ? round
+                : List.of();
     }
 }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -10,6 +11,8 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
@@ -18,6 +21,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -25,17 +29,23 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZonedDateTime;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +54,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.ResolvableType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -229,7 +241,7 @@ class PayloadCheckTests {
         private final String upper;
         private final Object lock = new Object();
         private final String kind = "derived";
-        private int hashCode;
+        private transient int hashCode;
 
         public Derived(String id) {
             this.id = id;
@@ -383,6 +395,79 @@ class PayloadCheckTests {
         }
     }
 
+    static class Wider extends Hidden {
+        public String note = SECRET;
+    }
+
+    record Holder(Hidden content) {}
+
+    record Shallow(@JsonIgnoreProperties("cents") Hidden content) {}
+
+    record Rounded(@JsonFormat(pattern = "HH:mm") LocalTime at) {}
+
+    record Account(
+            @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+            Long id,
+
+            String name) {}
+
+    record Untyped(Map<String, Object> values) {}
+
+    record Many(Set<Above> limits) {}
+
+    @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+    static class Ring {
+        public Ring next;
+
+        Ring closed() {
+            next = new Ring();
+            next.next = this;
+            return this;
+        }
+    }
+
+    static class Link {
+        public Object next;
+    }
+
+    static class Stamped {
+        private final long at = System.currentTimeMillis();
+    }
+
+    static class Relation extends AbstractList<String> {
+        int loads;
+
+        @Override
+        public String get(int index) {
+            return SECRET;
+        }
+
+        @Override
+        public int size() {
+            loads++;
+            return 1;
+        }
+    }
+
+    static class Entity {
+        public String id = "a";
+        private final Relation lines = new Relation();
+    }
+
+    record Simple(String id, String note, Instant at, List<Above> limits) {
+        static final AtomicInteger created = new AtomicInteger();
+
+        Simple {
+            created.incrementAndGet();
+        }
+    }
+
+    private static Hidden hidden(int cents) {
+        Hidden hidden = new Hidden();
+        hidden.cents = cents;
+        return hidden;
+    }
+
     private JacksonPayloadConverter converter(JsonMapper mapper) {
         BarrelP2p node = mock();
         given(node.problems()).willReturn(problems);
@@ -398,9 +483,6 @@ class PayloadCheckTests {
                 arguments(Fluent.class, "$Fluent is written as {}"),
                 arguments(Fluent[].class, "$Fluent is written as {}"),
                 arguments(Order.class, "$Fluent is written as {}"),
-                arguments(Partial.class, "$Partial is written without its field note"),
-                arguments(Flag.class, "$Flag is written without its field isOn"),
-                arguments(FinalField.class, "$FinalField is read without its property id"),
                 arguments(TwoConstructors.class, "no usable constructor"),
                 arguments(Limits.class, "Key deserializer"),
                 arguments(Keyed.class, "$Keyed is written as {}"),
@@ -425,24 +507,28 @@ class PayloadCheckTests {
     }
 
     static Stream<Arguments> lossyPayloads() {
-        Hidden hidden = new Hidden();
-        hidden.cents = 5;
+
         return Stream.of(
                 arguments(fluent(), "$Fluent is written as {}"),
                 arguments(List.of("text", fluent()), "$Fluent"),
                 arguments(Map.of(SECRET, Optional.of(new Object[] {fluent()})), "$Fluent"),
                 arguments(new Envelope<>(fluent()), "$Fluent"),
                 arguments(new History(List.of(new Paid(1), new Sent(fluent()))), "$Fluent"),
-                arguments(new Partial(SECRET), "without its field note"),
-                arguments(new Flag(SECRET, true), "without its field isOn"),
-                arguments(hidden, "without its field cents"));
+                arguments(new Partial(SECRET), "$Partial loses the value of its field note"),
+                arguments(new Flag(SECRET, true), "its field isOn"),
+                arguments(new FinalField(SECRET), "its field id"),
+                arguments(new Holder(new Wider()), "$Wider loses the value of its field note"),
+                arguments(new Rounded(LocalTime.of(1, 2, 3)), "its field at"),
+                arguments(hidden(5), "its field cents"));
     }
 
     @ParameterizedTest
     @MethodSource("lossyPayloads")
     void lossShowsAtTheFirstUseAlsoAfterOtherPayloadsOfTheSameContainers(Object payload, String reason) {
-        Stream.of(List.of("a", "b"), new Envelope<>("a"), new History(List.of()))
-                .forEach(this::send);
+        for (int i = 0; i < 50; i++) {
+            Stream.of(List.of("a", "b"), new Envelope<>("a"), new History(List.of()))
+                    .forEach(this::send);
+        }
         assertThat(problems.snapshot()).isEmpty();
 
         send(payload);
@@ -452,8 +538,7 @@ class PayloadCheckTests {
                 .asString()
                 .contains(reason)
                 .doesNotContain(SECRET);
-        assertThat(converter.check().lostState(payload, Object.class).orElseThrow())
-                .contains(reason);
+        assertThat(store(payload).isPresent()).isEqualTo(payload instanceof Fluent);
     }
 
     static Stream<Object> completePayloads() {
@@ -474,6 +559,23 @@ class PayloadCheckTests {
                 prefixed,
                 tree,
                 new Sku("a"),
+                new Account(7L, "ann"),
+                new Shallow(hidden(5)),
+                new Untyped(Map.of(
+                        "sum",
+                        new BigDecimal("2.50"),
+                        "at",
+                        Instant.EPOCH,
+                        "id",
+                        7L,
+                        "limit",
+                        new Above(1),
+                        "ids",
+                        Set.of(1L, 2L),
+                        "byDay",
+                        Map.of(TimeUnit.DAYS, new byte[1]))),
+                new Many(IntStream.range(0, 5_000).mapToObj(Above::new).collect(Collectors.toUnmodifiableSet())),
+                new Ring().closed(),
                 new Built("a"),
                 new Extensible().set("a", 1),
                 new Refined(List.of(new Above(1))),
@@ -498,33 +600,93 @@ class PayloadCheckTests {
     void whatSurvivesOrIsLeftOutOnPurposeIsNotReported(Object payload) {
         converter.check().declared(payload.getClass(), true);
         send(payload);
+        assertThat(store(payload)).isEmpty();
 
         assertThat(problems.snapshot()).isEmpty();
         assertThat(problems.advice()).isEmpty();
-        assertThat(converter.check().lostState(payload, payload.getClass())).isEmpty();
     }
 
     @Test
     void classThatOnlyItsSenderDeclaresGetsAdvice() {
         send(new TwoConstructors(SECRET));
-        send(new FinalField(SECRET));
 
         assertThat(problems.snapshot()).isEmpty();
-        assertThat(problems.advice()).hasSize(2);
-        assertThat(converter.check().lostState(new FinalField(SECRET), Object.class))
-                .isEmpty();
-        assertThat(converter.check().lostState(new FinalField(SECRET), FinalField.class))
-                .isPresent();
+        assertThat(problems.advice()).hasSize(1);
     }
 
     @Test
     void finalCollectionIsLostOnlyIfItHasElements() {
         Cart cart = new Cart();
-        assertThat(converter.check().lostState(cart, Cart.class)).isEmpty();
+        for (int i = 0; i < 50; i++) {
+            store(cart);
+        }
+        assertThat(problems.snapshot()).isEmpty();
 
         cart.getItems().add(SECRET);
 
-        assertThat(converter.check().lostState(cart, Cart.class).orElseThrow()).contains("without its property items");
+        assertThat(store(cart)).isEmpty();
+        assertThat(problems.snapshot()).singleElement().asString().contains("its field items");
+    }
+
+    @Test
+    void timeOfCreationIsLostEvenWithinAMillisecond() {
+        assertThat(Stream.generate(() -> store(new Stamped())).limit(100)).allMatch(Optional::isPresent);
+    }
+
+    @Test
+    void lazyRelationIsNamedButNotLoaded() {
+        Entity entity = new Entity();
+
+        send(entity);
+        store(entity);
+
+        assertThat(entity.lines.loads).isZero();
+        assertThat(problems.snapshot()).singleElement().asString().contains("its field lines");
+    }
+
+    @Test
+    void settingsOfTheManualKeepZones() {
+        new ApplicationContextRunner()
+                .withUserConfiguration(JacksonAutoConfiguration.class)
+                .withPropertyValues(
+                        "spring.jackson.datatype.datetime.write-dates-with-zone-id=true",
+                        "spring.jackson.datatype.datetime.adjust-dates-to-context-time-zone=false")
+                .run(context -> {
+                    JacksonPayloadConverter json = converter(context.getBean(JsonMapper.class));
+                    ZonedDateTime tokyo = ZonedDateTime.parse("2027-03-01T08:00+09:00[Asia/Tokyo]");
+                    for (Object time : List.of(tokyo, tokyo.toOffsetDateTime())) {
+                        assertThat(json.convert(json.write(time, time.getClass()), time.getClass()))
+                                .isEqualTo(time);
+                    }
+                });
+    }
+
+    @Test
+    void cycleIsNamed() {
+        TypedPayloads payloads = new TypedPayloads(converter, converter, "the payload");
+        Link link = new Link();
+
+        link.next = Map.of(SECRET, List.of(link));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> payloads.of(link))
+                .withMessageContaining(" at $.next.*[0]: the objects form a cycle");
+        link.next = link;
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> payloads.of(link))
+                .withMessageContaining(" at $.next: the objects form a cycle");
+    }
+
+    @Test
+    void recordOfSimpleValuesIsNotReadBackOnceAllItsSerializersHaveWorked() {
+        Simple full = new Simple("a", null, Instant.EPOCH, List.of(new Above(1)));
+        send(new Simple("a", null, null, List.of(new Above(1))));
+        assertThat(converter.check().isSound(full, Simple.class)).isFalse();
+        send(full);
+        int created = Simple.created.get();
+
+        Collections.nCopies(200, full).forEach(this::send);
+
+        assertThat(Simple.created).hasValue(created);
     }
 
     @Test
@@ -549,13 +711,20 @@ class PayloadCheckTests {
     }
 
     @Test
-    void laterPayloadsOfAClassAreOnlyWritten() {
-        send(List.of(new Counted()));
-        int first = Counted.calls.get();
+    void laterMessagesAreSampled() {
+        Collections.nCopies(1_000, List.of(new Counted())).forEach(this::send);
+        Collections.nCopies(1_000, hidden(0)).forEach(this::send);
+        assertThat(Counted.calls).hasValueBetween(1_000, 1_050);
+        assertThat(problems.snapshot()).isEmpty();
 
-        send(List.of(new Counted()));
+        Collections.nCopies(101, hidden(5)).forEach(this::send);
 
-        assertThat(Counted.calls.get() - first).isEqualTo(1);
+        assertThat(problems.snapshot()).hasSize(1);
+    }
+
+    private Optional<String> store(Object payload) {
+        Class<?> type = payload.getClass();
+        return converter.check().refusalOfReminder(payload, converter.write(payload, type), type);
     }
 
     private void send(Object payload) {

@@ -1,0 +1,183 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Date;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
+import tools.jackson.databind.util.ClassUtil;
+
+/**
+ * Compares one payload with the copy that was read from its JSON. It reads fields, because {@code equals} may cover
+ * only an id, and a getter may load a lazy relation. What lies beyond its limits counts as equal. One thread.
+ */
+final class PayloadComparison {
+
+    /** Stands for the copy if the receiver's type is not known. Each object is then read back as its own class. */
+    static final Object UNTYPED = new Object();
+
+    private static final int MAX_VALUES = 100_000;
+    private static final int MAX_DEPTH = 100;
+
+    /** After so many wrong pairs, the rest of a set or map is skipped. */
+    private static final int MAX_MISMATCHES = 1_000;
+
+    private final PayloadCheck check;
+
+    /** The pairs that are equal or being compared. This ends cycles. */
+    private final IdentityHashMap<Object, Object> paired = new IdentityHashMap<>();
+
+    private int values;
+
+    /** Whether every field had a value that tested its serializer. Text and numbers need no test. */
+    boolean complete = true;
+
+    PayloadComparison(PayloadCheck check) {
+        this.check = check;
+    }
+
+    /**
+     * Returns the fields that differ.
+     *
+     * @param field the field that holds the two values; here and in the result, null stands for the payload itself
+     */
+    List<@Nullable StateField> compare(
+            @Nullable Object value, @Nullable Object copy, @Nullable StateField field, int depth) {
+        Object sent = unwrap(value);
+        Object read = unwrap(copy);
+        complete &= sent != null
+                || (field != null && field.field().getType().getName().startsWith("java.lang."));
+        complete &= read != UNTYPED;
+        boolean transferred = field == null || field.transferred();
+        boolean equal;
+        if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH) {
+            equal = true;
+        } else if (mayBeLazy(sent) && (mayBeLazy(read) ? !transferred : ObjectUtils.isEmpty(read))) {
+            // Nothing shows that Jackson has loaded it, so it stays closed.
+            equal = transferred;
+            complete = false;
+        } else if (sent == null || read == null) {
+            // An empty value has nothing to lose, and @JsonInclude may leave it out.
+            equal = read == UNTYPED || (ObjectUtils.isEmpty(sent) && ObjectUtils.isEmpty(read));
+            complete = false;
+        } else if (isContainer(sent) && (isContainer(read) || read == UNTYPED)) {
+            return compareElements(sent, read, field, depth + 1);
+        } else if (check.shape(sent.getClass()).opaque) {
+            // A receiver may declare a class for what was sent as a map.
+            equal = read == UNTYPED || (transferred && !check.shape(read.getClass()).opaque) || isSameValue(sent, read);
+        } else if (transferred || read instanceof Map || read.getClass().isInstance(sent)) {
+            return paired.put(sent, read) == read ? List.of() : compareFields(sent, read, field, depth + 1);
+        } else {
+            equal = false;
+        }
+        return equal ? List.of() : Collections.singletonList(field);
+    }
+
+    private List<@Nullable StateField> compareFields(Object sent, Object copy, @Nullable StateField parent, int depth) {
+        Object read = check.shape(copy.getClass()).opaque ? check.copyAsOwnClass(sent) : copy;
+        Map<String, StateField> readFields = check.shape(read.getClass()).fields;
+        List<@Nullable StateField> differences = new ArrayList<>();
+        check.shape(sent.getClass()).fields.forEach((name, field) -> {
+            StateField other = readFields.get(name);
+            // A class of the receiver's own may lack fields on purpose. A base class loses them.
+            boolean counts = read == UNTYPED
+                    ? !field.transferred()
+                    : other != null || read.getClass().isInstance(sent);
+            if (counts && (parent == null || !parent.ignores(name))) {
+                StateField named = parent == null || parent.transferred() ? field : parent;
+                differences.addAll(compare(field.of(sent), other == null ? null : other.of(read), named, depth));
+            }
+        });
+        if (!differences.isEmpty()) {
+            paired.remove(sent);
+        }
+        return differences;
+    }
+
+    /** In a set or map, an element is compared with the copy that differs least from it. */
+    private List<@Nullable StateField> compareElements(
+            Object sent, Object read, @Nullable StateField field, int depth) {
+        List<?> elements = elements(sent, MAX_VALUES);
+        int size = elements.size();
+        List<?> copies = read == UNTYPED ? Collections.nCopies(size, read) : elements(read, MAX_VALUES);
+        if (copies.size() != size) {
+            return Collections.singletonList(field);
+        }
+        complete &= size > 0;
+        boolean ordered = read == UNTYPED || read instanceof List || read instanceof Object[];
+        List<@Nullable StateField> differences = new ArrayList<>();
+        for (int i = 0, mismatches = 0; i < size && mismatches < MAX_MISMATCHES; i++) {
+            var fewest = compare(elements.get(i), copies.get(i), field, depth);
+            for (int j = i + 1; j < size && !ordered && !fewest.isEmpty(); j++, mismatches++) {
+                var other = compare(elements.get(i), copies.get(j), field, depth);
+                if (other.size() < fewest.size()) {
+                    fewest = other;
+                    Collections.swap(copies, i, j);
+                }
+            }
+            differences.addAll(fewest);
+        }
+        return differences;
+    }
+
+    /** Values of different classes are compared by their JSON: where no type is declared, a time arrives as text. */
+    private boolean isSameValue(Object sent, Object read) {
+        boolean sameClass = sent.getClass() == read.getClass();
+        if (!sameClass && sent instanceof Number && read instanceof Number) {
+            return Double.valueOf(sent.toString()).equals(Double.valueOf(read.toString()));
+        }
+        boolean jdk = ClassUtil.isJDKClass(sent.getClass());
+        if (jdk && sent instanceof Comparable && sent.equals(read)) {
+            return true;
+        }
+        return (jdk && text(sent).equals(text(read)))
+                || (!(jdk && sameClass) && check.json(sent).equals(check.json(read)));
+    }
+
+    /** The state of a JDK object, whose fields are closed and which may lack {@code equals}. Times are instants. */
+    private static String text(Object value) {
+        if (value instanceof ZonedDateTime || value instanceof OffsetDateTime) {
+            return Instant.from((Temporal) value).toString();
+        }
+        return (value instanceof Calendar calendar ? calendar.getTime() : value) instanceof Date date
+                ? Long.toString(date.getTime())
+                : value.toString().replace("@" + ObjectUtils.getIdentityHexString(value), "");
+    }
+
+    static @Nullable Object unwrap(@Nullable Object value) {
+        Object content = value instanceof Optional<?> optional ? unwrap(optional.orElse(null)) : value;
+        return content instanceof AtomicReference<?> reference ? reference.get() : content;
+    }
+
+    static boolean isContainer(Object value) {
+        return value instanceof Collection || value instanceof Map || value instanceof Object[];
+    }
+
+    static boolean mayBeLazy(@Nullable Object value) {
+        return (value instanceof Collection || value instanceof Map) && !ClassUtil.isJDKClass(value.getClass());
+    }
+
+    /** A copy of the first elements of a container. Those of a map are the pairs of a key and a value. */
+    static List<?> elements(Object container, int limit) {
+        Stream<?> all = container instanceof Map<?, ?> map
+                ? map.entrySet().stream()
+                        .filter(entry -> entry.getValue() != null)
+                        .map(entry -> new Object[] {entry.getKey(), entry.getValue()})
+                : container instanceof Collection<?> collection ? collection.stream() : Stream.of((Object[]) container);
+        return Arrays.asList(all.limit(limit).toArray());
+    }
+}

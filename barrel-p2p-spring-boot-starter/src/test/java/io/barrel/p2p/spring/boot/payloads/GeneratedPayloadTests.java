@@ -1,0 +1,208 @@
+package io.barrel.p2p.spring.boot.payloads;
+
+import static io.barrel.p2p.spring.boot.payloads.GeneratedSource.done;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.spring.boot.map.P2pMaps;
+import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
+import io.barrel.p2p.spring.boot.schedule.P2pReminders;
+import io.barrel.p2p.spring.boot.service.P2pClients;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.recursive.comparison.ComparingFields;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Sends generated classes through each feature of a running application. The oracle is AssertJ's recursive comparison
+ * of what was sent with what a receiver got. {@code -Dpayloads.seed} generates other classes.
+ */
+@Tag("long")
+@ParameterizedClass
+@ValueSource(ints = {100, 200, 300, 400})
+class GeneratedPayloadTests {
+
+    private static final int CALLS = 3;
+    private static final JsonMapper PLAIN = new JsonMapper();
+
+    private static List<PayloadClass> classes;
+
+    private static URLClassLoader loader;
+
+    /** The number of the first of a hundred classes, which share an application. */
+    @Parameter
+    int batch;
+
+    enum Feature {
+        BROADCAST,
+        MESSAGE,
+        SERVICE,
+        REMINDER,
+        MAP
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void compile(int batch, @TempDir Path directory) throws Exception {
+        Random random = new Random(Long.getLong("payloads.seed", 0) + batch);
+        classes = IntStream.range(batch, batch + 100)
+                .mapToObj(i -> PayloadClass.random("P" + i, random))
+                .toList();
+        String receiver = " public void NAME(TYPE payload) { RECEIVED.add(payload); }";
+        loader = GeneratedSource.compile(
+                directory,
+                classes.stream().map(PayloadClass::source).collect(Collectors.joining())
+                        + "public static class BROADCAST" + body("@P2pListener(topic = \"NAME\")" + receiver)
+                        + "public static class MESSAGE" + body("@P2pHandler(\"NAME\")" + receiver)
+                        + "public static class REMINDER" + body("@ReminderListener(topic = \"NAME\")" + receiver)
+                        + "public interface Desk" + body("void NAME(TYPE payload);")
+                        + "@P2pService(\"desk\") public static class SERVICE implements Desk" + body(receiver)
+                        + "public static class MAP {}");
+    }
+
+    @AfterParameterizedClassInvocation
+    static void close() throws IOException {
+        loader.close();
+    }
+
+    private static String body(String member) {
+        return classes.stream()
+                .map(each -> member.replace("NAME", each.name()).replace("TYPE", each.type()))
+                .collect(Collectors.joining("\n", "{", "}"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void payloadArrivesWholeWithoutAWarningOrIsNamed(Feature feature, @TempDir Path data) throws Exception {
+        ClassLoader former = ClassUtils.overrideThreadContextClassLoader(loader);
+        try (NodeApplication app = NodeApplication.start(
+                WebApplicationType.NONE, List.of(loader.loadClass("shop.App$" + feature)), data)) {
+            Object desk = feature == Feature.SERVICE
+                    ? app.context.getBean(P2pClients.class).client(loader.loadClass("shop.App$Desk"), "desk")
+                    : app;
+            SoftAssertions softly = new SoftAssertions();
+            List<Outcome> all = new ArrayList<>();
+            for (PayloadClass generated : classes) {
+                all.add(judge(generated, feature, app, desk, softly));
+            }
+            softly.assertAll();
+            assertThat(all).contains(Outcome.WHOLE, Outcome.CHANGED);
+        } finally {
+            Thread.currentThread().setContextClassLoader(former);
+        }
+    }
+
+    enum Outcome {
+        WHOLE,
+        CHANGED,
+        REFUSED
+    }
+
+    private static Outcome judge(
+            PayloadClass generated, Feature feature, NodeApplication app, Object desk, SoftAssertions softly)
+            throws Exception {
+        Method factory = loader.loadClass("shop.App").getMethod(generated.name());
+        List<Outcome> outcomes = new ArrayList<>();
+        // The first payload is older than a millisecond, so that a field which the clock initializes differs.
+        Object first = factory.invoke(null);
+        long created = System.currentTimeMillis();
+        while (System.currentTimeMillis() == created) {
+            Thread.onSpinWait();
+        }
+        for (int call = 0; call < CALLS; call++) {
+            Object sent = call == 0 ? first : factory.invoke(null);
+            try {
+                outcomes.add(isWhole(sent, send(feature, app, desk, factory, sent)) ? Outcome.WHOLE : Outcome.CHANGED);
+            } catch (IllegalArgumentException refusal) {
+                outcomes.add(Outcome.REFUSED);
+            }
+        }
+        Outcome outcome = outcomes.get(0);
+        LoggerFactory.getLogger(GeneratedPayloadTests.class).info("{} {} {}", feature, generated.name(), outcome);
+
+        boolean empty = PLAIN.writeValueAsString(first).equals("{}");
+        boolean refuses = (feature == Feature.MAP || feature == Feature.REMINDER)
+                && empty
+                && !isWhole(first, PLAIN.readValue("{}", first.getClass()));
+        softly.assertThat(outcomes)
+                .as(generated.source())
+                .filteredOn(Outcome.REFUSED::equals)
+                .hasSize(refuses ? CALLS : 0);
+        List<String> warnings = app.node().problems().snapshot().stream()
+                .map(Problem::cause)
+                .filter(cause -> cause.contains("App$" + generated.name()))
+                .toList();
+        if (outcome == Outcome.WHOLE) {
+            // A class without properties is named at the start, even if this object has only its initial values.
+            softly.assertThat(warnings).as(generated.source()).allMatch(cause -> cause.contains("is written as {}"));
+        } else {
+            softly.assertThat(warnings).as(generated.source()).anyMatch(cause -> cause.contains("field state"));
+        }
+        return outcome;
+    }
+
+    /** Returns what the receiver got. */
+    private static Object send(Feature feature, NodeApplication app, Object desk, Method factory, Object payload)
+            throws Exception {
+        String name = factory.getName();
+        switch (feature) {
+            case BROADCAST -> done(app.context.getBean(P2pTemplate.class).publish(name, payload));
+            case MESSAGE -> done(app.context.getBean(P2pTemplate.class).send(app.name(), name, payload));
+            case SERVICE ->
+                loader.loadClass("shop.App$Desk")
+                        .getMethod(name, factory.getReturnType())
+                        .invoke(desk, payload);
+            case REMINDER ->
+                done(app.context
+                        .getBean(P2pReminders.class)
+                        .schedule(name, UUID.randomUUID().toString(), Reminder.in(Duration.ZERO), payload));
+            case MAP -> {
+                var map = app.context
+                        .getBean(P2pMaps.class)
+                        .map("all", String.class, ParameterizedTypeReference.forType(factory.getGenericReturnType()));
+                done(map.put(name, payload));
+                return map.get(name).orElseThrow();
+            }
+        }
+        return GeneratedSource.received(loader);
+    }
+
+    private static boolean isWhole(Object sent, Object received) {
+        return catchThrowable(() -> assertThat(sent)
+                        .usingRecursiveComparison()
+                        .withIntrospectionStrategy(ComparingFields.COMPARING_FIELDS)
+                        .ignoringFieldsMatchingRegexes("(.*\\.)?ignored")
+                        .withComparatorForType(
+                                Comparator.nullsFirst(Comparator.comparing(ZonedDateTime::toInstant)),
+                                ZonedDateTime.class)
+                        .isEqualTo(received))
+                == null;
+    }
+}
