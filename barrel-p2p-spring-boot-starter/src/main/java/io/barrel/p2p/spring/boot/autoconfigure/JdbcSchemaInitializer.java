@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.util.LinkedHashMap;

@@ -8,6 +8,7 @@ import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Dialect;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcSharedStore;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

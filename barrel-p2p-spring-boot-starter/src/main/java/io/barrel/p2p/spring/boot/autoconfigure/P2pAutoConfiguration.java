@@ -19,6 +19,7 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.internal.support.Switches;
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
 import java.time.Duration;
 import org.springframework.beans.factory.ListableBeanFactory;

@@ -5,6 +5,7 @@ import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.jdbc.TableKey;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ public final class P2pJdbcFenceAutoConfiguration {
                 !environment.getProperty("barrel.p2p.jdbc-fence.table", "").isBlank();
         String table = named || prefix.isBlank() ? properties.table() : prefix + "fence";
         JdbcFence fence = new JdbcFence(dataSource, transactions, table);
+        if (TrainingRun.isActive()) {
+            return fence;
+        }
         InitializeSchema when = properties.initializeSchema();
         if (when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && Schema.isEmbedded(dataSource))) {
             fence.createTable();

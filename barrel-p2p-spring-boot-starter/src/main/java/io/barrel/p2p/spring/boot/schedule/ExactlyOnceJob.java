@@ -6,6 +6,7 @@ import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.spring.boot.internal.jdbc.Routing;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Runs a method in a transaction that first records its occurrence. Commits only if the run is a success. */
 final class ExactlyOnceJob implements Job {
@@ -23,18 +25,26 @@ final class ExactlyOnceJob implements Job {
     private final RunRecords records;
     private final RunAdmission admission;
     private final RunTransaction transaction;
-    private final Routing routing;
+    private final SingletonSupplier<Routing> routing = SingletonSupplier.of(this::examineDataSource);
 
     ExactlyOnceJob(Job method, RunRecords records, RunAdmission admission, RunTransaction transaction) {
         this.method = method;
         this.records = records;
         this.admission = admission;
         this.transaction = transaction;
-        this.routing = records.newRouting(admission.hasSpareConnection());
+        if (!TrainingRun.isActive()) {
+            // At the start, so that a misrouted method is reported before its first run.
+            routing.obtain();
+        }
+    }
+
+    private Routing examineDataSource() {
+        Routing examined = records.newRouting(admission.hasSpareConnection());
         // Hibernate's statements cannot be watched.
-        if (!transaction.isJdbc() && (transaction.isMultiTenant() || routing.mayHaveTenants())) {
+        if (!transaction.isJdbc() && (transaction.isMultiTenant() || examined.mayHaveTenants())) {
             reportMisrouted("If it selects another, its writes still go to the default one.");
         }
+        return examined;
     }
 
     @Override
@@ -46,7 +56,7 @@ final class ExactlyOnceJob implements Job {
         try {
             entry = records.prepare(occurrence);
             try (RunSession session = new RunSession(transaction, records.dataSource())) {
-                BooleanSupplier hasSwitched = routing.watch(session.begin());
+                BooleanSupplier hasSwitched = routing.obtain().watch(session.begin());
                 if (entry.insert()) {
                     admission.setWaiting(false);
                     requireNotInterrupted(occurrence);

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

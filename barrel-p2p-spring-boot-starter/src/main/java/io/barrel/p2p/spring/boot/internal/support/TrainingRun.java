@@ -1,4 +1,4 @@
-package io.barrel.p2p.spring.boot.autoconfigure;
+package io.barrel.p2p.spring.boot.internal.support;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,20 +14,21 @@ import org.springframework.core.io.Resource;
  * starts the node, so the node's classes are loaded from a list. They are not initialized: nothing opens a socket or a
  * file.
  */
-final class TrainingRun {
+public final class TrainingRun {
 
     /** A name on each line. The sample's {@code ClassArchiveIT} fails when the list is stale, and writes a new one. */
-    static final Resource CLASSES = new ClassPathResource("node-classes.txt", TrainingRun.class);
+    public static final Resource CLASSES =
+            new ClassPathResource("/io/barrel/p2p/spring/boot/autoconfigure/node-classes.txt", TrainingRun.class);
 
     private TrainingRun() {}
 
-    /** Whether this process is such a run. It may have no database within reach. */
-    static boolean isActive() {
+    /** Whether this process is such a run. It may have no database within reach, so no bean may connect to one. */
+    public static boolean isActive() {
         return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
                 SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
     }
 
-    static void loadClasses() {
+    public static void loadClasses() {
         try {
             CLASSES.getContentAsString(StandardCharsets.UTF_8).lines().forEach(TrainingRun::load);
         } catch (IOException e) {
