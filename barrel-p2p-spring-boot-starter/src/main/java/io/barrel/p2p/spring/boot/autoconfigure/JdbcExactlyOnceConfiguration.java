@@ -74,6 +74,7 @@ final class JdbcExactlyOnceConfiguration {
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
             List<String> types = new ArrayList<>(RunAdmission.POOLS.keySet());
+            types.addAll(RunAdmission.UNPOOLED);
             types.add("org.springframework.orm.jpa.JpaTransactionManager");
             types.add("org.springframework.orm.jpa.hibernate.HibernateTransactionManager");
             types.add("org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource");

@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
@@ -246,7 +248,7 @@ class ExactlyOnceJobIT {
         source.setUrl(url);
 
         await().atMost(LONG_AWAIT_TIMEOUT)
-                .untilAsserted(() -> assertThat(app.limits).containsExactly(2, 0, 2));
+                .untilAsserted(() -> assertThat(app.limits).containsExactly(Integer.MAX_VALUE, 0, Integer.MAX_VALUE));
         app.assertRetryHasTheOnlyEffect();
     }
 
@@ -272,6 +274,38 @@ class ExactlyOnceJobIT {
 
         assertThat(app.limits).containsOnly(2);
         assertThat(output).containsOnlyOnce("barrel.p2p.jdbc.exactly-once.max-concurrent-runs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "org.springframework.jdbc.datasource.SimpleDriverDataSource",
+                "org.springframework.jdbc.datasource.DriverManagerDataSource",
+                "org.postgresql.ds.PGSimpleDataSource",
+                "com.mysql.cj.jdbc.MysqlDataSource",
+                "org.mariadb.jdbc.MariaDbDataSource",
+                "org.h2.jdbcx.JdbcDataSource"
+            })
+    void sourceWithoutAPoolHasOnlyAConfiguredLimit(Class<? extends DataSource> type) throws Exception {
+        DataSource source = type.getConstructor().newInstance();
+
+        assertThat(limit(source, null)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(limit(new LazyConnectionDataSourceProxy(source), null)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(limit(source, 3)).isEqualTo(3);
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(source);
+            assertThat(limit(pool, null)).isEqualTo(5);
+        }
+    }
+
+    private static int limit(DataSource source, @Nullable Integer configured) {
+        Database database = new Database(source, () -> null, "p2p_", () -> "shop");
+        RunRecords records = new RunRecords(database, Scope.NONE, Duration.ofDays(1));
+        List<Integer> limits = new ArrayList<>();
+        try (RunAdmission admission = new RunAdmission(records, configured, limit -> limits.add(limit.max()))) {
+            admission.limitTopic("t");
+        }
+        return limits.get(0);
     }
 
     @Test

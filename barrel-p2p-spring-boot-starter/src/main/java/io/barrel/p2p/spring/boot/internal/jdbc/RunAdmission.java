@@ -28,6 +28,14 @@ public final class RunAdmission implements AutoCloseable {
             "org.apache.tomcat.jdbc.pool.DataSource", "getMaxActive",
             "oracle.ucp.jdbc.PoolDataSource", "getMaxPoolSize");
 
+    /** The data sources of Spring and of the drivers that open a new connection for each caller. */
+    public static final Set<String> UNPOOLED = Set.of(
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
+            "org.postgresql.ds.PGSimpleDataSource",
+            "com.mysql.cj.jdbc.MysqlDataSource",
+            "org.mariadb.jdbc.MariaDbDataSource",
+            "org.h2.jdbcx.JdbcDataSource");
+
     private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
 
     /** The connections that runs leave free: two for the store and the leases, and two for the application. */
@@ -71,7 +79,10 @@ public final class RunAdmission implements AutoCloseable {
     /** The default limit on runs: at most half of the pool, because a run may take a second connection. */
     private int defaultMaxRuns() {
         int size = poolSize(records.dataSource());
-        if (size == 0) {
+        // A pool comes first, because it may take its connections from such a source.
+        if (size == 0 && UNPOOLED.stream().anyMatch(this::isOrWraps)) {
+            return Integer.MAX_VALUE;
+        } else if (size == 0) {
             log.info(
                     "The pool size is unknown, so barrel.p2p.jdbc.exactly-once.max-concurrent-runs is {}",
                     CAREFUL_RUNS);
@@ -83,7 +94,7 @@ public final class RunAdmission implements AutoCloseable {
     /** Whether a run may borrow a second connection for a moment, as far as the size of the pool tells. */
     public boolean hasSpareConnection() {
         int size = poolSize(records.dataSource());
-        return size == 0 || size >= maxRuns.obtain() + RESERVED;
+        return size == 0 || size - RESERVED >= maxRuns.obtain();
     }
 
     /** The size of the pool behind a data source; 0 if it is unknown. */
@@ -100,6 +111,16 @@ public final class RunAdmission implements AutoCloseable {
             }
         }
         return 0;
+    }
+
+    private boolean isOrWraps(String typeName) {
+        try {
+            Class<?> type = ClassUtils.forName(typeName, null);
+            return type.isInstance(records.dataSource()) || records.dataSource().isWrapperFor(type);
+        } catch (ClassNotFoundException | SQLException | RuntimeException e) {
+            log.atTrace().setCause(e).log("The DataSource is no {}", typeName);
+            return false;
+        }
     }
 
     private void publish() {
