@@ -2,12 +2,16 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.schedule.RunNotStartedException;
 import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,6 +59,64 @@ class RunLimitTests {
             assertThat(done).hasValue(0);
             nodes.until(() -> done.get() == 20);
             assertThat(peak).hasValue(3);
+        }
+    }
+
+    /** One node, on which a reminder takes the whole limit for the next 20 s. Returns its problems. */
+    private static Problems takeTheLimit(BlockingJobNodes nodes) {
+        Problems problems = new Problems(() -> 0);
+        nodes.at(0).jobs.registerChecks(problems);
+        nodes.at(0).jobs.limitRuns(new RunLimit(Set.of("job"), Set.of("slow", "topic"), 1));
+        nodes.at(0).reminders.handle("topic", nodes.recorded(0, due -> {}));
+        nodes.at(0).reminders.handle("slow", due -> nodes.work(Duration.ofSeconds(20)));
+        nodes.advance(20);
+        remind(nodes, "slow", 1);
+        nodes.advance(1);
+        return problems;
+    }
+
+    @Test
+    void runThatIsSkippedWhileItWaitsForTheLimitIsAWarning() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            nodes.at(0).jobs.schedule("job", OFTEN, due -> {});
+            Problems problems = takeTheLimit(nodes);
+            nodes.await(nodes.at(0).reminders.schedule("topic", "urgent", ONCE.notLaterThan(Duration.ofSeconds(10))));
+            nodes.advance(40);
+
+            assertThat(nodes.runs).isEmpty();
+            assertThat(problems.current())
+                    .allMatch(problem -> problem.code() == ProblemCode.RUNS_DELAYED)
+                    .anyMatch(problem -> problem.cause().startsWith("The reminder urgent was skipped"))
+                    .extracting(Problem::subject)
+                    .containsExactlyInAnyOrder("job", "topic");
+        }
+    }
+
+    @Test
+    void limitIsNotBlamedForARunThatIsOnlyLateOrWasTooLateAlready() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            Problems problems = takeTheLimit(nodes);
+            Reminder past = Reminder.at(Instant.ofEpochMilli(nodes.wall(0)).minusSeconds(15));
+            nodes.await(nodes.at(0).reminders.schedule("topic", "stale", past.notLaterThan(Duration.ofSeconds(10))));
+            nodes.await(nodes.at(0).reminders.schedule("topic", "patient", past));
+            nodes.advance(40);
+
+            assertThat(nodes.runs).extracting(run -> run.occurrence.job()).containsExactly("patient");
+            assertThat(problems.current()).isEmpty();
+        }
+    }
+
+    @Test
+    void limitIsNotBlamedForTicksThatAJobMissesDuringItsOwnRun() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            Problems problems = new Problems(() -> 0);
+            nodes.at(0).jobs.registerChecks(problems);
+            nodes.at(0).jobs.limitRuns(atMost(1));
+            nodes.at(0).jobs.schedule("job", OFTEN, nodes.recorded(0, due -> nodes.work(Duration.ofSeconds(7))));
+            nodes.until(() -> nodes.runs.size() == 3);
+
+            assertThat(nodes.lastRun().occurrence.missed()).isPositive();
+            assertThat(problems.current()).isEmpty();
         }
     }
 

@@ -10,6 +10,7 @@ import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -106,7 +107,7 @@ final class ScheduleProblems {
                 .map(node -> ProblemCode.RUNS_DELAYED.warning(
                         null,
                         "An exactlyOnce job or reminder has waited for over 30 s for other such runs to end.",
-                        "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, and the pool size with it."));
+                        RunLimit.FIX));
     }
 
     private static boolean isHeldUp(NodeEngine node) {

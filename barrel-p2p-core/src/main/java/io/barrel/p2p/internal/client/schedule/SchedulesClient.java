@@ -2,7 +2,9 @@ package io.barrel.p2p.internal.client.schedule;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.Leases;
@@ -20,6 +22,7 @@ import io.barrel.p2p.internal.state.task.LeaseWanted;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
 import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.RunSkipped;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.internal.state.task.TickPlan;
@@ -70,6 +73,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private final Object limitLock = new Object();
     private RunLimit limit = RunLimit.NONE;
     private volatile Consumer<Problem> onProblem = problem -> {};
+    private volatile Consumer<RunSkipped> onSkipped = run -> {};
     private volatile boolean enabled = true;
     private volatile @Nullable Executor executor;
     private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
@@ -238,7 +242,15 @@ public final class SchedulesClient implements Schedules, Capability {
     @Override
     public void registerChecks(Problems problems) {
         onProblem = problems::found;
+        onSkipped = run -> report(run, problems);
         problems.check(() -> jobs.values().stream().flatMap(DeclaredJob::problems));
+    }
+
+    private static void report(RunSkipped run, Problems problems) {
+        String subject = run.isJob() ? run.name() : run.topic();
+        String latest = (run.isJob() ? "A tick of the job " : "The reminder ") + LogSafeText.of(run.name());
+        String cause = latest + " was skipped while it waited for other exactlyOnce runs to end.";
+        problems.record(ProblemCode.RUNS_DELAYED.warning(subject, cause, RunLimit.FIX));
     }
 
     @Override
@@ -346,6 +358,8 @@ public final class SchedulesClient implements Schedules, Capability {
             } else {
                 throw new UnhandledCaseException(task);
             }
+        } else if (notice instanceof RunSkipped run) {
+            onSkipped.accept(run);
         } else if (notice instanceof LeaseWanted lease && JobScheduler.NAMES.matches(lease.group())) {
             leases.onWanted(lease.group(), lease.wanted());
         } else if (notice instanceof ScheduleNotice scheduleNotice) {

@@ -39,6 +39,9 @@ public class LocalTask {
 
     long unknownSince;
 
+    /** Since when its due tick waits for the {@link RunLimit}, by the wall clock; {@link Long#MAX_VALUE} if not. */
+    long heldUpAt = Long.MAX_VALUE;
+
     /**
      * A request to the client for the plan after a tick.
      *

@@ -13,6 +13,10 @@ public record RunLimit(Set<String> jobs, Set<String> topics, int max) {
 
     public static final RunLimit NONE = new RunLimit(Set.of(), Set.of(), 0);
 
+    /** What to do if runs wait too long for it. */
+    public static final String FIX =
+            "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, and the pool size with it.";
+
     public RunLimit {
         jobs = Set.copyOf(jobs);
         topics = Set.copyOf(topics);

@@ -100,6 +100,7 @@ public final class TaskRunner {
 
     private void clearPendingPlan(LocalTask task) {
         task.pendingPlan = null;
+        task.heldUpAt = Long.MAX_VALUE;
         runs.release(task.name);
     }
 
@@ -162,12 +163,17 @@ public final class TaskRunner {
     public long heldUpSince() {
         if (runs.isAtLimit()) {
             for (Map.Entry<String, Long> task : waiting.entrySet()) {
-                if (runs.isLimited(task.getKey()) && !runs.hasThread(task.getKey())) {
+                if (isHeldUp(task.getKey())) {
                     return task.getValue();
                 }
             }
         }
         return Long.MAX_VALUE;
+    }
+
+    /** Whether other runs take the {@link RunLimit}. A task that waits for its own previous run does not count. */
+    private boolean isHeldUp(String name) {
+        return runs.isAtLimit() && runs.isLimited(name) && !runs.hasThread(name);
     }
 
     /** Enforces the deadlines of the local run, and replicates its result once it has one. */
@@ -307,6 +313,7 @@ public final class TaskRunner {
         long due = state.due();
         if (state.isBlockedByPause()) {
             // An operator has paused the job.
+            task.heldUpAt = Long.MAX_VALUE;
         } else if (after > wall + maxSkewMillis) {
             requestPlan(task, 0);
         } else if (due <= after) {
@@ -320,6 +327,8 @@ public final class TaskRunner {
         } else if (canBeginOrEnqueue(task)) {
             runs.reserve(task.name);
             requestPlan(task, after);
+        } else if (!task.lacksLease && isHeldUp(task.name)) {
+            task.heldUpAt = Math.min(task.heldUpAt, wall);
         }
     }
 
@@ -436,10 +445,14 @@ public final class TaskRunner {
             return;
         }
         String name = task.name;
+        boolean skipped = plan.hasMissedSince(task.heldUpAt, task.definition, wall());
         clearPendingPlan(task);
         ScheduleEntry entry = table.entry(name);
         if (!Objects.equals(entry, pending.entry()) || !isCurrent(task)) {
             return;
+        }
+        if (skipped) {
+            outputs.accept(new StateOutput.Notify(new RunSkipped(table.topic(), name)));
         }
         JobState state = entry == null ? JobState.newJob(task.definition) : entry.state();
         if (state != null && plan.run() == 0) {

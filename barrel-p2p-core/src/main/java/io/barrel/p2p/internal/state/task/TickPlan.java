@@ -96,6 +96,12 @@ public record TickPlan(long previous, long run, long following, int missed) {
                 : plan;
     }
 
+    /** Whether it leaves out a tick that could still have run at that time, but is now superseded or too late. */
+    boolean hasMissedSince(long time, TaskDefinition task, long now) {
+        long maxLateness = maxLateness(task.notLaterMillis(), task.missed());
+        return missed > 0 && time - previous <= maxLateness && (run > time || now - previous > maxLateness);
+    }
+
     /** The value of {@code previous} with which the first tick after {@code time} is the next one. */
     static long before(long time) {
         return time - MIN_INTERVAL_MILLIS + 1;
