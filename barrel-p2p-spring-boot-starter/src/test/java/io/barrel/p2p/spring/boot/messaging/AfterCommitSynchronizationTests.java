@@ -125,7 +125,7 @@ class AfterCommitSynchronizationTests {
     }
 
     @Test
-    void commitWithAnUnknownResultSendsNothing() {
+    void commitWithAnUnknownResultSendsNothingAndWarns(CapturedOutput output) {
         ledger.fail();
         List<CompletionStage<Void>> stages = new ArrayList<>();
 
@@ -134,6 +134,34 @@ class AfterCommitSynchronizationTests {
                         status -> stages.add(template.publishAfterCommit("prices", "tea"))));
 
         assertCalledOff(stages.get(0), "not known");
+        assertThat(output).contains("WARN", "Did not publish to prices");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("ways")
+    void methodThatJoinsAFinishedTransactionIsToldToBeginItsOwn(
+            String name, BiFunction<P2pTemplate, Object, CompletionStage<Void>> way, CapturedOutput output) {
+        transaction.executeWithoutResult(outer -> afterCompletion(() -> {
+            assertThat(way.apply(template, "direct")).isCompleted();
+            with(TransactionDefinition.PROPAGATION_REQUIRES_NEW).execute(inner -> way.apply(template, "own"));
+        }));
+        assertThat(output).doesNotContain("WARN");
+
+        transaction.executeWithoutResult(
+                outer -> afterCompletion(() -> transaction.execute(inner -> way.apply(template, "joined"))));
+
+        assertThat(sent).containsExactly("direct=0", "own=0");
+        assertThat(output).contains("WARN", "to prices", "REQUIRES_NEW");
+    }
+
+    /** This is when Spring calls a {@code @TransactionalEventListener}. */
+    private static void afterCompletion(Runnable listener) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                listener.run();
+            }
+        });
     }
 
     @Test

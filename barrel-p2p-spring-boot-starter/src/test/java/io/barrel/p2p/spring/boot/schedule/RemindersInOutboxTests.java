@@ -168,6 +168,16 @@ class RemindersInOutboxTests {
         });
     }
 
+    /** This is when Spring calls a {@code @TransactionalEventListener}. */
+    private static void afterCompletion(Runnable listener) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                listener.run();
+            }
+        });
+    }
+
     /** Lets virtual time pass, and real time for the threads of the relays. */
     private void until(Callable<Boolean> condition) {
         await().atMost(AWAIT_TIMEOUT)
@@ -239,6 +249,20 @@ class RemindersInOutboxTests {
         a.dieAfter(() -> a.schedule("a"));
 
         assertThat(output).contains("Its row stays in the outbox");
+    }
+
+    @Test
+    void methodThatJoinsAFinishedTransactionIsToldToBeginItsOwn(CapturedOutput output) {
+        inTransaction(() -> afterCompletion(() -> {
+            a.schedule("direct");
+            with(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult(inner -> a.schedule("own"));
+        }));
+        assertThat(output).doesNotContain("REQUIRES_NEW");
+
+        inTransaction(() -> afterCompletion(() -> inTransaction(() -> a.schedule("joined"))));
+
+        assertThat(firedFromTheRows()).containsExactlyInAnyOrder("direct", "own");
+        assertThat(output).contains("schedule the reminder joined", "REQUIRES_NEW");
     }
 
     @Test

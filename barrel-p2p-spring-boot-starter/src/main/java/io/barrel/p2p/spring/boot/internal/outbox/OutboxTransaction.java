@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.client.schedule.PreparedReminders.Change;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Prepared;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.spring.boot.internal.jdbc.OutboxTable;
+import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -31,6 +32,7 @@ final class OutboxTransaction implements TransactionSynchronization {
     private static final Logger log = LoggerFactory.getLogger(ReminderOutbox.LOGGER);
 
     private final OutboxRelay relay;
+    private final Transactions reporter;
     private final OutboxTable table;
     private final PreparedReminders reminders;
 
@@ -77,8 +79,9 @@ final class OutboxTransaction implements TransactionSynchronization {
         }
     }
 
-    OutboxTransaction(OutboxRelay relay) {
+    OutboxTransaction(OutboxRelay relay, Transactions reporter) {
         this.relay = relay;
+        this.reporter = reporter;
         this.table = relay.table();
         this.reminders = relay.reminders();
     }
@@ -171,9 +174,10 @@ final class OutboxTransaction implements TransactionSynchronization {
             if (call.hasRow && status == STATUS_COMMITTED) {
                 apply(call, i < beforeCompletion);
             } else if (call.hasRow && status == STATUS_UNKNOWN) {
-                call.result.completeExceptionally(
-                        new IllegalStateException("It is not known whether the transaction was"
-                                + " committed. If it was, its row in the outbox will " + call.change.what()));
+                String message = "It is not known whether the transaction was committed. If it was, its row in the"
+                        + " outbox will " + call.change.what() + ". " + Transactions.UNKNOWN_OUTCOME_HINT;
+                reporter.report(message, null);
+                call.result.completeExceptionally(new IllegalStateException(message));
             } else {
                 withdrawFromOuterTransaction(call);
                 call.result.completeExceptionally(new CancellationException(

@@ -36,6 +36,7 @@ public final class ReminderOutbox {
 
     private final OutboxRelay relay;
     private final DataSourceTransactions transactions;
+    private final Transactions reporter = new Transactions(log);
 
     /** The reasons that were logged. */
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -90,7 +91,7 @@ public final class ReminderOutbox {
             warnAfterCommit(change, ROUTED);
             return null;
         }
-        OutboxTransaction transaction = new OutboxTransaction(relay);
+        OutboxTransaction transaction = new OutboxTransaction(relay, reporter);
         TransactionSynchronizationManager.registerSynchronization(transaction);
         return transaction;
     }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -17,7 +16,7 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
 
     private final String what;
     private final Supplier<CompletionStage<T>> action;
-    private final Consumer<RuntimeException> onThrown;
+    private final Transactions transactions;
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
     /** Savepoints that were created after this was registered. A rollback to one of them does not cancel the action. */
@@ -26,10 +25,10 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
     private boolean rolledBack;
 
     private AfterCommitSynchronization(
-            String what, Supplier<CompletionStage<T>> action, Consumer<RuntimeException> onThrown) {
+            String what, Supplier<CompletionStage<T>> action, Transactions transactions) {
         this.what = what;
         this.action = action;
-        this.onThrown = onThrown;
+        this.transactions = transactions;
     }
 
     static boolean isInTransaction() {
@@ -39,8 +38,8 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
 
     /** As {@link Transactions#afterCommit}, for a thread that is in a transaction. */
     static <T> CompletionStage<T> register(
-            String what, Supplier<CompletionStage<T>> action, Consumer<RuntimeException> onThrown) {
-        AfterCommitSynchronization<T> later = new AfterCommitSynchronization<>(what, action, onThrown);
+            String what, Supplier<CompletionStage<T>> action, Transactions transactions) {
+        AfterCommitSynchronization<T> later = new AfterCommitSynchronization<>(what, action, transactions);
         TransactionSynchronizationManager.registerSynchronization(later);
         return later.result;
     }
@@ -62,8 +61,11 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
             result.completeExceptionally(
                     new CancellationException("Did not " + what + ": the transaction was rolled back"));
         } else if (status != STATUS_COMMITTED) {
-            result.completeExceptionally(new CancellationException(
-                    "Did not " + what + ": it is not known whether the transaction was committed"));
+            String message = "Did not " + what + ": it is not known whether the transaction was committed. "
+                    + Transactions.UNKNOWN_OUTCOME_HINT;
+            if (result.completeExceptionally(new CancellationException(message))) {
+                transactions.report(message, null);
+            }
         } else if (!result.isDone()) {
             begin();
         }
@@ -74,7 +76,8 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
         try {
             begun = action.get();
         } catch (RuntimeException e) {
-            onThrown.accept(e);
+            // The node reports a stage that fails, but not all that is thrown.
+            transactions.report("The transaction was committed, but this node could not " + what, e);
             begun = CompletableFuture.failedStage(e);
         }
         Futures.relay(begun, result);

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.springframework.util.ClassUtils;
@@ -11,13 +12,18 @@ import org.springframework.util.ClassUtils;
 /** The transaction of the current thread. Works without spring-tx on the class path: then there is none. */
 public final class Transactions {
 
+    /** Spring reports an unknown outcome for a failed commit, and to a method that joins a finished transaction. */
+    public static final String UNKNOWN_OUTCOME_HINT = "Unless the commit has failed, a @Transactional method has joined"
+            + " a transaction that had already ended, as in a @TransactionalEventListener: give that method"
+            + " @Transactional(propagation = REQUIRES_NEW)";
+
     private static final boolean PRESENT = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronization", Transactions.class.getClassLoader());
 
     private final Logger logger;
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
-    /** Creates an instance logging what actions throw after a commit to the given logger, one warning a minute. */
+    /** Creates an instance that reports lost work to the given logger, with one warning a minute. */
     public Transactions(Logger logger) {
         this.logger = logger;
     }
@@ -34,18 +40,14 @@ public final class Transactions {
      * @return the action's result; fails with {@link java.util.concurrent.CancellationException} if there is no commit
      */
     public <T> CompletionStage<T> afterCommit(String what, Supplier<CompletionStage<T>> action) {
-        return isActive()
-                ? AfterCommitSynchronization.register(what, action, thrown -> log(what, thrown))
-                : action.get();
+        return isActive() ? AfterCommitSynchronization.register(what, action, this) : action.get();
     }
 
-    /** It is too late for a rollback. The node reports a stage that fails, but not all that is thrown. */
-    private void log(String what, RuntimeException thrown) {
+    /** Logs that deferred work may be lost, because its caller cannot wait for the stage within the transaction. */
+    public void report(String message, @Nullable Throwable cause) {
         long now = System.nanoTime();
         long due = nextWarning.get();
         boolean warns = now - due >= 0 && nextWarning.compareAndSet(due, now + TimeUnit.MINUTES.toNanos(1));
-        logger.atLevel(warns ? Level.WARN : Level.DEBUG)
-                .setCause(thrown)
-                .log("The transaction was committed, but this node could not {}", what);
+        logger.atLevel(warns ? Level.WARN : Level.DEBUG).setCause(cause).log("{}", message);
     }
 }
