@@ -148,6 +148,21 @@ class NotRunningTests extends LocalNodesTest {
     }
 
     @Test
+    void commandThatIsLostBeforeTheStartIsLogged() {
+        BarrelP2p node = node("a", UnaryOperator.identity()).p2p;
+
+        node.schedules().pause("report");
+        node.revocations().revoke(OTHER, "lost");
+        node.membership().join("127.0.0.1:9");
+
+        assertThat(logged.warnings())
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("Cannot pause the job report: this node has not started"),
+                        line -> assertThat(line).startsWith("Cannot revoke other@test: "),
+                        line -> assertThat(line).startsWith("Cannot join 127.0.0.1:9: "));
+    }
+
+    @Test
     void linesAreBounded() {
         BarrelP2p node = node("a", UnaryOperator.identity()).p2p;
         for (int i = 0; i < 2 * NotRunning.MAX_LOGGED_LINES; i++) {

@@ -1,6 +1,7 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The applications of a simulated cluster that have one job: which occurrence ran where. A run takes virtual time. A
@@ -187,7 +189,7 @@ final class JobWorkload implements SimProtocols.Listener {
 
         Application(int node) {
             super(cluster, node);
-            client = new SchedulesClient(() -> Optional.of(this), claims, NoLeases.of(claims));
+            client = new SchedulesClient(() -> Optional.of(this), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(JobWorkload.class), Optional::empty));
             client.runOn(task -> soon(() -> {
                 atWork = true;
                 task.run();

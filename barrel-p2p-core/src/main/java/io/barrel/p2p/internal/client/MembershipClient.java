@@ -47,7 +47,7 @@ public final class MembershipClient implements Membership {
         return running.get()
                 .map(node -> node.join(to))
                 .orElseGet(() -> CompletableFuture.failedFuture(
-                        new IllegalStateException(notRunning.message("join " + contact))));
+                        new IllegalStateException(notRunning.warnAndMessage("join " + contact))));
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class RevocationsClient implements Revocations, Capability {
         return running.get()
                 .map(revocations -> revocations.revoke(node, reason))
                 .orElseGet(() -> CompletableFuture.failedFuture(
-                        new IllegalStateException(notRunning.message("revoke " + node))));
+                        new IllegalStateException(notRunning.warnAndMessage("revoke " + node))));
     }
 
     @Override

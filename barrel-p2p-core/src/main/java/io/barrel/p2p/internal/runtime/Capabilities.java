@@ -165,7 +165,7 @@ public final class Capabilities implements Capability {
                 shared.problems);
         this.leaders = new LeaderElectionClient(claims, leases);
         this.shards = new ShardingClient(claims);
-        this.schedules = new SchedulesClient(running::get, claims, leases);
+        this.schedules = new SchedulesClient(running::get, claims, leases, notRunning);
         ReminderReplicator copies = new ReminderReplicator(running::get, this::activePeers, messaging);
         this.reminders = new RemindersClient(
                 running::get, claims, leases, schedules::execute, notRunning, copies::copy, shared.failures);

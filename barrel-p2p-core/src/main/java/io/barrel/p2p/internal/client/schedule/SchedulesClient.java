@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -63,6 +64,7 @@ public final class SchedulesClient implements Schedules, Capability {
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Claims claims;
+    private final NotRunning notRunning;
     private final LeaseConfig leaseConfig;
     private final TaskLeases leases;
     private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
@@ -79,9 +81,11 @@ public final class SchedulesClient implements Schedules, Capability {
     private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
 
     /** Creates a client without jobs. */
-    public SchedulesClient(Supplier<Optional<? extends ClaimPort>> running, Claims claims, Leases leases) {
+    public SchedulesClient(
+            Supplier<Optional<? extends ClaimPort>> running, Claims claims, Leases leases, NotRunning notRunning) {
         this.running = running;
         this.claims = claims;
+        this.notRunning = notRunning;
         this.meters = new RunMeters("barrel.p2p.schedule.", "Job runs on this node", running);
         this.leaseConfig = leases.config();
         this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(JobScheduler.NAMES.name(group)));
@@ -164,8 +168,7 @@ public final class SchedulesClient implements Schedules, Capability {
         String what = operation.name().toLowerCase(Locale.ROOT) + " the job " + name;
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("Cannot " + what + ": this node is not running"));
+            return CompletableFuture.failedFuture(new IllegalStateException(notRunning.warnAndMessage(what)));
         }
         return node.submit(new ScheduleCommand.Operate(name, operation)).thenCompose(answer -> {
             JobOperationException.check(answer, what);

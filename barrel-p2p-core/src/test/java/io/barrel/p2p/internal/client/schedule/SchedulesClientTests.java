@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** What the application learns about the jobs of its node. */
 class SchedulesClientTests {
@@ -27,7 +29,7 @@ class SchedulesClientTests {
     private static SchedulesClient of(StubClaimPort node) {
         Claims claims = new Claims(() -> Optional.of(node));
         claims.runEachOn(kind -> Runnable::run);
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims));
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(SchedulesClientTests.class), Optional::empty));
         schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
         return schedules;
     }
@@ -57,7 +59,7 @@ class SchedulesClientTests {
     void nodeWaitsForTheLastRunOfAJobThatItNoLongerHas() {
         StubClaimPort node = new StubClaimPort(CommandResult.DONE);
         Claims claims = new Claims(() -> Optional.of(node));
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims));
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(SchedulesClientTests.class), Optional::empty));
         List<Runnable> threads = new ArrayList<>();
         schedules.runOn(threads::add);
         ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
