@@ -58,7 +58,7 @@ final class MessageForwarder implements ExecutorChannelInterceptor {
         if (SimpMessageHeaderAccessor.getMessageType(headers) != SimpMessageType.MESSAGE
                 || destination == null
                 || hasPrefix(destination, localPrefixes)
-                || (channel.equals(broker.getBrokerChannel()) && isResolved(headers))) {
+                || (channel.equals(broker.getBrokerChannel()) && originalDestination(headers) != null)) {
             return message;
         }
         if (handler instanceof UserDestinationMessageHandler) {
@@ -71,10 +71,9 @@ final class MessageForwarder implements ExecutorChannelInterceptor {
         return message;
     }
 
-    /** Whether the handler of user destinations has sent it, to a local session. */
-    private static boolean isResolved(MessageHeaders headers) {
-        return SimpMessageHeaderAccessor.getFirstNativeHeader(SimpMessageHeaderAccessor.ORIGINAL_DESTINATION, headers)
-                != null;
+    /** The user destination that has been resolved to that of one session; null for any other message. */
+    private static @Nullable String originalDestination(MessageHeaders headers) {
+        return SimpMessageHeaderAccessor.getFirstNativeHeader(SimpMessageHeaderAccessor.ORIGINAL_DESTINATION, headers);
     }
 
     /** Returns whether this instance delivers it too: without the target session, Spring would choose all others. */
@@ -126,7 +125,7 @@ final class MessageForwarder implements ExecutorChannelInterceptor {
                 String session = SimpMessageHeaderAccessor.getSessionId(frame.getHeaders());
                 NodeId owner =
                         session == null || sessions.contains(session) ? null : users.replication.instanceOf(session);
-                if (owner != null) {
+                if (owner != null && !isLocal(frame.getHeaders())) {
                     String what = "A frame on clientOutboundChannel";
                     encode(what, Target.SESSION, session, frame)
                             .ifPresent(content -> instances.sendTo(owner, what, content));
@@ -134,6 +133,13 @@ final class MessageForwarder implements ExecutorChannelInterceptor {
                 return frame;
             }
         };
+    }
+
+    /** Judges a frame by the destination that its client sees. One without a destination is not local. */
+    private boolean isLocal(MessageHeaders frame) {
+        String original = originalDestination(frame);
+        String destination = original != null ? original : SimpMessageHeaderAccessor.getDestination(frame);
+        return destination != null && hasPrefix(destination, localPrefixes);
     }
 
     private Optional<Fields> encode(String what, Target target, @Nullable String session, Message<?> message) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.wire.NodeId;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.messaging.MessageChannel;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
@@ -32,6 +35,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.user.DefaultUserDestinationResolver;
 import org.springframework.messaging.simp.user.MultiServerUserRegistry;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
@@ -134,6 +138,35 @@ class StompBridgeTests {
         assertThat(there.untilEnd()).isEmpty();
         assertThat(problems(first))
                 .contains("calls_failing", "send:stomp:chat", "A message to /queue/large", "exceed 1 MB");
+    }
+
+    @Test
+    void frameForALocalDestinationIsNotForwarded() throws Exception {
+        NodeApplication first = start("barrel.p2p.stomp.local-prefixes=/topic/ticker,/private/queue/clock");
+        Tab here = open(first, "ada");
+        Tab there = open(start(), "ben");
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> users(first).getUser("ben") != null);
+
+        sendFrame(first, there, "/topic/ticker/cpu", null, "tick");
+        sendFrame(first, there, "/private/queue/clock", null, "noon");
+        sendFrame(first, there, "/queue/clock-user" + there.session, "/private/queue/clock", "one");
+        sendFrame(first, there, "/topic/news", null, "end");
+        sendFrame(first, here, "/topic/ticker/cpu", null, "end");
+
+        assertThat(here.untilEnd()).isEmpty();
+        assertThat(there.untilEnd()).isEmpty();
+    }
+
+    private static void sendFrame(
+            NodeApplication from, Tab to, String destination, @Nullable String original, String body) {
+        SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
+        headers.setSessionId(to.session);
+        headers.setSubscriptionId("topics");
+        headers.setDestination(destination);
+        headers.setNativeHeader(SimpMessageHeaderAccessor.ORIGINAL_DESTINATION, original);
+        from.context
+                .getBean("clientOutboundChannel", MessageChannel.class)
+                .send(MessageBuilder.createMessage(body.getBytes(StandardCharsets.UTF_8), headers.getMessageHeaders()));
     }
 
     @Test
