@@ -1,21 +1,27 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.event.NodeEvent;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Creates listeners for {@link EventListener} methods, instead of Spring's default factory. If a listener throws on an
- * event of the node, the exception is logged and the listeners after it are still called, with any multicaster. On
- * other events the exception is thrown as usual.
+ * Creates the listeners for those {@link EventListener} methods that can receive an event of the node. If one throws on
+ * such an event, the exception is logged and the listeners after it are still called, with any multicaster. On other
+ * events the exception is thrown as usual.
  */
 final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
 
@@ -31,7 +37,20 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
 
     @Override
     public boolean supportsMethod(Method method) {
-        return true;
+        EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+        Type[] types = listener != null && listener.classes().length > 0
+                ? listener.classes()
+                : method.getGenericParameterTypes();
+        return Stream.of(types).map(ResolvableType::forType).anyMatch(NodeEventListenerFactory::includesNodeEvents);
+    }
+
+    /** The node's events are records, and travel as payloads. A type variable counts as its bound. */
+    private static boolean includesNodeEvents(ResolvableType declared) {
+        Class<?> type =
+                (declared.toClass() == PayloadApplicationEvent.class ? declared.getGeneric() : declared).toClass();
+        return NodeEvent.class.isAssignableFrom(type)
+                || type == Record.class
+                || type.isAssignableFrom(NodeApplicationEvent.class);
     }
 
     @Override
