@@ -1,12 +1,14 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.internal.base.error.DurationText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.spring.boot.internal.support.MissingUnit;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,20 +24,30 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.convert.ConversionException;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertyResolver;
 
 /**
  * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, a variable
- * that is not set stops the start, and a number without a unit that was probably meant as seconds causes a warning.
+ * that is not set stops the start, and a comment or a missing unit causes a warning. No message quotes a cookie.
  */
 final class PropertyBindHandler extends AbstractBindHandler {
 
     private static final Logger logger =
             LoggerFactory.getLogger("io.barrel.p2p.spring.boot.autoconfigure.WrittenValues");
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(P2pProperties.PREFIX);
+    private static final ConfigurationPropertyName COOKIE = PREFIX.append("cookie");
     private static final ConfigurationPropertyName PREVIOUS_COOKIES = PREFIX.append("previous-cookies");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}:]+)}");
+
+    /** A value that is only a placeholder, named as a variable or a property is. Any other may be the secret itself. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([A-Z0-9_]+|[a-z0-9._-]+)}");
+
+    /** Not a number, as in "Plant #2". */
+    private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
+
+    private static final String MASK = "******";
 
     /** Seconds read as milliseconds are 1,000 times too short. Below a fiftieth of the default, that is assumed. */
     private static final int IMPLAUSIBLE = 50;
@@ -79,8 +91,22 @@ final class PropertyBindHandler extends AbstractBindHandler {
             return UserText.strip(variables.resolveRequiredPlaceholders(text)).isEmpty();
         } catch (IllegalArgumentException unresolved) {
             // The message of this exception has the whole value, which may be a secret.
-            throw notSet(property(name), unresolvedPart(text));
+            if (!isSecret(name)) {
+                throw notSet(property(name), unresolvedPart(text));
+            }
+            Matcher reference = REFERENCE.matcher(text);
+            throw reference.matches() && !variables.containsProperty(reference.group(1))
+                    ? notSet(property(name), text)
+                    : new InvalidConfigurationException(
+                            property(name),
+                            MASK,
+                            "refers to a variable that is not set: set it, or choose a secret in which no brace"
+                                    + " follows a dollar sign, which Spring reads as a placeholder");
         }
+    }
+
+    private static boolean isSecret(ConfigurationPropertyName name) {
+        return name.equals(COOKIE) || name.equals(PREVIOUS_COOKIES) || PREVIOUS_COOKIES.isAncestorOf(name);
     }
 
     /** The text with all variables replaced that are set, so that the error names none of those. */
@@ -107,11 +133,13 @@ final class PropertyBindHandler extends AbstractBindHandler {
     public @Nullable Object onSuccess(
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
         ConfigurationProperty written = context.getConfigurationProperty();
-        if (result instanceof Duration duration
-                && written != null
-                && PREFIX.isAncestorOf(name)
-                && isNumber(written.getValue())) {
-            warnOfSeconds(property(name), duration, written);
+        // A property that is read alone is bound again with its record.
+        if (written != null && PREFIX.isAncestorOf(name) && !isSecret(name) && context.getDepth() > 0) {
+            if (result instanceof Duration duration) {
+                warnOfSeconds(property(name), duration, written);
+            } else if (KnownProperties.names().contains(property(name)) && !(result instanceof Map)) {
+                warnOfComment(name, result.toString());
+            }
         }
         Object meant = name.equals(PREVIOUS_COOKIES) && written != null && name.equals(written.getName())
                 ? secrets(written.getValue().toString(), result)
@@ -144,28 +172,37 @@ final class PropertyBindHandler extends AbstractBindHandler {
                 && target.getBoxedType().toClass() == Boolean.class) {
             return number == 1;
         }
-        return value instanceof Path path ? path.toString() : super.onFailure(name, target, context, error);
+        if (value instanceof Path path) {
+            return path.toString();
+        }
+        if (error instanceof ConversionException && isSecret(name)) {
+            // Spring Boot's own report shows the value.
+            throw new InvalidConfigurationException(property(name), MASK, "must be text");
+        }
+        return super.onFailure(name, target, context, error);
     }
 
     private static String property(ConfigurationPropertyName name) {
         return name.toString().substring(P2pProperties.PREFIX.length() + 1);
     }
 
-    private static boolean isNumber(Object value) {
-        return value instanceof Number || value.toString().strip().matches("\\d+");
+    private void warnOfComment(ConfigurationPropertyName name, String value) {
+        boolean ofApplication = property(name).equals("scope") && value.equals("application");
+        String used = ofApplication ? variables.getProperty("spring.application.name", "") : value;
+        if (COMMENT.matcher(used).find()) {
+            logger.warn(
+                    "{} is '{}', including the text from # on. If that is a comment, move it to a line of its own",
+                    name,
+                    LogSafeText.of(used));
+        }
     }
 
-    private static void warnOfSeconds(String property, Duration duration, ConfigurationProperty written) {
+    private void warnOfSeconds(String property, Duration duration, ConfigurationProperty written) {
         KnownProperties.defaultDuration(property)
-                .filter(usual -> duration.multipliedBy(IMPLAUSIBLE).compareTo(usual) < 0 && !duration.isZero())
-                .ifPresent(usual -> logger.atWarn()
-                        .log(
-                                "barrel.p2p.{}={} means {}, because a number without a unit is in milliseconds; the"
-                                        + " default is {}. Write {}s for seconds",
-                                property,
-                                written.getValue(),
-                                DurationText.of(duration),
-                                DurationText.of(usual),
-                                written.getValue()));
+                .filter(usual -> duration.multipliedBy(IMPLAUSIBLE).compareTo(usual) < 0)
+                .flatMap(usual -> MissingUnit.warning(
+                        written.getName().toString(),
+                        variables.resolvePlaceholders(written.getValue().toString())))
+                .ifPresent(logger::warn);
     }
 }

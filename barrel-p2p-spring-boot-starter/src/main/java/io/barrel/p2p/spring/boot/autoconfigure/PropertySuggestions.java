@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 final class PropertySuggestions {
 
     private static final String PREFIX = letters(P2pProperties.PREFIX);
-    private static final Set<String> PARTIAL_PREFIXES = Set.of("barrel", "p2p", "springbarrel", "springp2p");
 
     /** Keys of the Erlang library and of other cluster libraries that resemble no property, or the wrong one. */
     private static final Map<String, String> ALIASES = Map.of(
@@ -41,25 +39,28 @@ final class PropertySuggestions {
 
     private PropertySuggestions() {}
 
-    /**
-     * The property that a key resembles, with its prefix. If the key contains our prefix, as after a wrong indentation,
-     * the rest may be misspelled. If the prefix is misspelled, the rest must be right: the key may be another's.
-     */
-    static Optional<String> forKey(String key) {
-        List<String> words = List.of(key.split("[._\\[\\]]+|(?<=(?i:p2p))-"));
-        for (int end = words.size() - 1; end > 0; end--) {
-            String head = letters(String.join("", words.subList(0, end)));
-            if (head.endsWith(PREFIX)) {
-                return nearest(words.subList(end, words.size()), true);
-            }
-            if (PARTIAL_PREFIXES.contains(head) || EditDistance.between(head, PREFIX) <= TYPOS) {
-                Optional<String> exact = nearest(words.subList(end, words.size()), false);
-                if (exact.isPresent()) {
-                    return exact;
-                }
-            }
-        }
-        return Optional.empty();
+    /** The property, with its prefix, that is most like a name below {@code barrel.p2p}. */
+    static Optional<String> resembling(String name) {
+        return nearest(words(name), true);
+    }
+
+    /** The property that a key spells letter for letter, after a prefix that is nested or misspelled. */
+    static Optional<String> spelledBy(String key) {
+        List<String> words = words(key);
+        return IntStream.range(1, words.size())
+                .filter(end -> isOurPrefix(letters(String.join("", words.subList(0, end)))))
+                .mapToObj(end -> nearest(words.subList(end, words.size()), false))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Two typos make {@code barell.p2p}, but also {@code parcel.p2p} and {@code barrel.app}, which are not ours. */
+    private static boolean isOurPrefix(String head) {
+        return head.endsWith(PREFIX) || EditDistance.between(head, PREFIX) <= (head.matches("b.*p2p?") ? TYPOS : 1);
+    }
+
+    private static List<String> words(String key) {
+        return List.of(key.split("(?<=.)[._\\[\\]]+|(?<=(?i:p2p))-"));
     }
 
     private static Optional<String> nearest(List<String> words, boolean withTypos) {

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import static io.barrel.p2p.spring.boot.internal.support.RelaxedNames.letters;
+import static java.util.Objects.requireNonNull;
+import static org.springframework.boot.context.properties.source.ConfigurationPropertyState.PRESENT;
 
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -16,23 +17,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.env.PropertySourceInfo;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Reports the keys that were meant for {@code barrel.p2p} and have no effect: a misspelled {@code trust-mode} would
@@ -42,10 +46,10 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
 
     private static final Logger logger = LoggerFactory.getLogger(UnknownProperties.class);
 
-    private static final Pattern OWN_PREFIX = Pattern.compile("(?i)barrel\\.p2p\\.|barrel_p2p_");
+    private static final Pattern OWN_KEY = Pattern.compile("(?i)barrel[._]p2p[._](.*)");
 
-    /** A key that one of our values refers to takes effect through it. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
+    /** A wrong separator, or braces in YAML, make the cookie a part of its key. */
+    private static final Pattern AFTER_COOKIE = Pattern.compile("(?is)(?<=cookies?)(?!\\[\\d+]$|.only.nodes)[^\\w-].*");
 
     /** JdbcFence reads it while the rest of its section is off. */
     private static final String ALSO_OF_THE_FENCE = "jdbc.table-prefix";
@@ -57,32 +61,13 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
     /** An empty value, which YAML makes of a section without entries, or that of such a service's {@code _PORT}. */
     private static final Pattern NO_SETTING = Pattern.compile("\\s*|(tcp|udp)://.*");
 
-    /** The keys of loggers and meters contain our prefix. */
-    private static final Pattern OF_LOGGER_OR_METER =
-            Pattern.compile("(?i)(logging.(level|group)|management.(metrics|observations)).*");
-
-    /** What the properties of a section need to be read at all. */
-    private static final Map<String, Requirement> SECTIONS = Map.of(
-            "jdbc", new Requirement(null, "Set barrel.p2p.jdbc.enabled to true, or to false if that is intended."),
-            "stomp", new Requirement(null, "Set barrel.p2p.stomp.enabled to true, or to false if that is intended."),
-            "jdbc-fence",
-                    new Requirement(
-                            JdbcFenceProperties.class, "Configure a DataSource, or mark one of several @Primary."),
-            "health",
-                    new Requirement(
-                            HealthProperties.class,
-                            "Add spring-boot-starter-actuator, and leave management.health.p2p.enabled on."),
-            "cloud",
-                    new Requirement(
-                            CloudProperties.class,
-                            "Add spring-cloud-commons and leave its discovery on, or set barrel.p2p.cloud.enabled=false."));
-
-    /** @param bean the bean that exists if the section is read; null if only its switch turns it on */
-    private record Requirement(@Nullable Class<?> bean, String fix) {}
+    /** The keys of loggers, meters and the info endpoint may contain our prefix. */
+    private static final Pattern OF_SPRING_BOOT =
+            Pattern.compile("(?i)(logging.(level|group)|management.(metrics|observations)|info[._]).*");
 
     private final ConfigurableEnvironment environment;
     private final ListableBeanFactory beans;
-    private final Set<String> reported = new HashSet<>();
+    private final Set<String> checked = new HashSet<>();
 
     UnknownProperties(ConfigurableEnvironment environment, ListableBeanFactory beans) {
         this.environment = environment;
@@ -101,62 +86,49 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
     }
 
     private void report(Consumer<Problem> problems) {
-        List<Key> keys = environment.getPropertySources().stream()
+        SingletonSupplier<ApplicationKeys> application =
+                SingletonSupplier.of(() -> new ApplicationKeys(environment, beans));
+        environment.getPropertySources().stream()
                 .flatMap(UnknownProperties::keys)
-                .toList();
-        Set<String> placeholders = keys.stream()
-                .filter(key -> key.property() != null)
-                .flatMap(key -> PLACEHOLDER.matcher(key.value()).results())
-                .map(placeholder -> letters(placeholder.group(1)))
-                .collect(Collectors.toSet());
-        for (Key key : keys) {
-            Optional<Problem> problem = key.property() != null
-                    ? inactive(key, key.property())
-                    : unbound(key, keys).filter(found -> !placeholders.contains(letters(key.name())));
-            problem.filter(found -> !NO_SETTING.matcher(key.value()).matches() && reported.add(key.name()))
-                    .ifPresent(problems);
-        }
+                .filter(key -> checked.add(key.name()))
+                .forEach(key -> key.property()
+                        .map(property -> inactive(key, property))
+                        .orElseGet(() -> unknown(key))
+                        .filter(problem -> !NO_SETTING.matcher(key.value()).matches())
+                        .filter(problem -> !key.isUsedBy(application.obtain()))
+                        .ifPresent(problems));
     }
 
     private static Stream<Key> keys(PropertySource<?> source) {
-        List<String> names = source instanceof EnumerablePropertySource<?> enumerable
+        return source instanceof EnumerablePropertySource<?> enumerable
                 ? Stream.of(enumerable.getPropertyNames())
                         .filter(UnknownProperties::mayBeOurs)
-                        .distinct()
-                        .toList()
-                : List.of();
-        Map<String, String> bound = names.isEmpty() ? Map.of() : BoundKeys.of(source, names);
-        return names.stream().map(name -> new Key(source, name, bound.get(name)));
+                        .map(name -> Key.of(source, name))
+                : Stream.empty();
     }
 
     private static boolean mayBeOurs(String key) {
         String lower = key.toLowerCase(Locale.ROOT);
         return (lower.contains("barrel") || lower.contains("p2p"))
                 && !OF_A_SERVICE.matcher(key).matches()
-                && !OF_LOGGER_OR_METER.matcher(key).matches();
+                && !OF_SPRING_BOOT.matcher(key).matches();
     }
 
-    private static Optional<Problem> unbound(Key key, List<Key> all) {
-        Optional<String> meant = PropertySuggestions.forKey(key.name());
-        if (meant.isEmpty() && !OWN_PREFIX.matcher(key.name()).lookingAt()) {
-            return Optional.empty();
-        }
-        String fix = meant.map(name -> "Correct or remove it; did you mean " + name + "?" + spelling(name, key))
-                .orElse("Correct or remove it.");
-        return all.stream()
-                .filter(other -> other.property() != null && other.source().equals(key.source()))
-                .filter(other -> letters(other.name()).equals(letters(key.name())))
-                .findFirst()
-                .map(other -> key.ignored("has no effect beside " + other.name(), "Remove one of them."))
-                .or(() -> Optional.of(key.ignored("is not a property of this version and has no effect", fix)));
+    /** Below our prefix every key is ours. Elsewhere, only one that spells a property of ours is. */
+    private static Optional<Problem> unknown(Key key) {
+        Matcher own = OWN_KEY.matcher(key.shown().replaceFirst("(?i)^" + Pattern.quote(key.prefix() + "_"), ""));
+        return PropertySuggestions.spelledBy(key.shown())
+                .or(() -> own.matches() ? PropertySuggestions.resembling(own.group(1)) : Optional.empty())
+                .map(meant -> "Correct or remove it; did you mean " + meant + "?" + spelling(meant, key))
+                .or(() -> own.matches() ? Optional.of("Correct or remove it.") : Optional.empty())
+                .map(fix -> key.ignored("is not a property of this version and has no effect", fix));
     }
 
     private static String spelling(String meant, Key key) {
-        if (key.source() instanceof SystemEnvironmentPropertySource source) {
-            String prefix =
-                    source instanceof PropertySourceInfo info && info.getPrefix() != null ? info.getPrefix() + "." : "";
+        if (key.source() instanceof SystemEnvironmentPropertySource) {
+            String variable = key.prefix().isEmpty() ? meant : key.prefix() + "." + meant;
             return " Its environment variable is "
-                    + (prefix + meant).replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT) + ".";
+                    + variable.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT) + ".";
         }
         return key.name().indexOf(P2pProperties.PREFIX + ".") > 0 ? " In YAML, \"barrel:\" must not be indented." : "";
     }
@@ -164,29 +136,81 @@ final class UnknownProperties implements BeanPostProcessor, SmartInitializingSin
     /** A section whose switch is set is as intended, and so is a part of it that is set to false. */
     private Optional<Problem> inactive(Key key, String property) {
         String section = property.substring(0, Math.max(0, property.indexOf('.')));
-        Requirement required = SECTIONS.get(section);
-        if (required == null
-                || key.value().equals("false")
-                || property.equals(ALSO_OF_THE_FENCE)
-                || environment.containsProperty(P2pProperties.PREFIX + "." + section + ".enabled")
-                || (required.bean() != null && beans.getBeanNamesForType(required.bean(), true, false).length > 0)) {
-            return Optional.empty();
-        }
-        return Optional.of(key.ignored("has no effect, because its feature is not active", required.fix()));
+        String enabled = P2pProperties.PREFIX + "." + section + ".enabled";
+        Optional<String> fix = switch (section) {
+            case "jdbc", "stomp" -> Optional.of("Set " + enabled + " to true, or to false if that is intended.");
+            case "jdbc-fence" ->
+                without(JdbcFenceProperties.class, "Configure a DataSource, or mark one of several @Primary.");
+            case "health" ->
+                without(
+                        HealthProperties.class,
+                        "Add spring-boot-starter-actuator, and leave management.health.p2p.enabled on.");
+            case "cloud" ->
+                without(
+                        CloudProperties.class,
+                        "Add spring-cloud-commons and leave its discovery on, or set " + enabled + "=false.");
+            default -> Optional.empty();
+        };
+        return fix.filter(any -> !environment.containsProperty(enabled) && !property.equals(ALSO_OF_THE_FENCE))
+                .filter(any -> !key.value().equals("false"))
+                .map(text -> key.ignored("has no effect, because its feature is not active", text));
     }
 
-    /** @param property the name of the property that it is bound to; null if there is none */
-    private record Key(
-            PropertySource<?> source, String name, @Nullable String property) {
+    private Optional<String> without(Class<?> bean, String fix) {
+        return beans.getBeanNamesForType(bean, true, false).length == 0 ? Optional.of(fix) : Optional.empty();
+    }
+
+    /**
+     * @param prefix the application's prefix for environment variables; usually empty
+     * @param alone a source of only this key, so that Spring Boot's own rules tell which names it sets
+     */
+    private record Key(PropertySource<?> source, String name, String prefix, ConfigurationPropertySource alone) {
+
+        static Key of(PropertySource<?> source, String name) {
+            PropertySource<?> copy = source instanceof SystemEnvironmentPropertySource
+                    ? new SystemEnvironmentPropertySource(source.getName(), Map.of(name, ""))
+                    : new MapPropertySource(source.getName(), Map.of(name, ""));
+            ConfigurationPropertySource alone = requireNonNull(ConfigurationPropertySource.from(copy));
+            String prefix = source instanceof PropertySourceInfo info ? info.getPrefix() : null;
+            return new Key(source, name, prefix == null ? "" : prefix, alone.withPrefix(prefix));
+        }
+
+        /** Our property that it sets, or of which it sets an entry or an element. */
+        Optional<String> property() {
+            return KnownProperties.names().stream().filter(this::belongsTo).findFirst();
+        }
+
+        private boolean belongsTo(String known) {
+            String property = P2pProperties.PREFIX + "." + known;
+            Class<?> type = KnownProperties.type(known);
+            return sets(property, type == Map.class || (type == List.class && name.matches(".*[\\[._]\\d+[]_]?")));
+        }
+
+        boolean isUsedBy(ApplicationKeys application) {
+            return application.placeholders.stream().anyMatch(used -> name.equals(used) || sets(used, false))
+                    || application.bound.stream().anyMatch(used -> sets(used, true));
+        }
+
+        private boolean sets(String property, boolean orBelow) {
+            ConfigurationPropertyName parsed = ConfigurationPropertyName.adapt(property, '.');
+            // OriginalKeys and NamedOptions also read the keys that Spring Boot drops.
+            return alone.getConfigurationProperty(parsed) != null
+                    || (orBelow && (alone.containsDescendantOf(parsed) == PRESENT || name.startsWith(property + ".")));
+        }
 
         String value() {
             return String.valueOf(source.getProperty(name));
         }
 
+        String shown() {
+            return AFTER_COOKIE.matcher(name).replaceFirst("…");
+        }
+
         Problem ignored(String cause, String fix) {
-            Origin origin = OriginLookup.getOrigin(source, name);
+            // An origin may repeat the key.
+            Origin origin = shown().equals(name) ? OriginLookup.getOrigin(source, name) : null;
             return ProblemCode.CONFIGURATION_IGNORED
-                    .warning(name, name + " " + cause + (origin == null ? "." : " (" + origin + ")."), fix)
+                    .warning(shown(), shown() + " " + cause + (origin == null ? "." : " (" + origin + ")."), fix)
                     .loggedBy(UnknownProperties.class.getName(), Map.of());
         }
     }

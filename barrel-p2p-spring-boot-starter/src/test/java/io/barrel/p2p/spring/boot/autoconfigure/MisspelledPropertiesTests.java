@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,12 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.ConfigTreePropertySource;
+import org.springframework.boot.env.PropertySourceInfo;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -63,8 +71,7 @@ class MisspelledPropertiesTests {
         PREFIX_WITH_AN_UNDERSCORE(name -> "barrel_p2p." + name),
         PREFIX_IN_ONE_WORD(name -> "barrelp2p." + name),
         PREFIX_WITH_A_TYPO(name -> "barell.p2p." + name),
-        PREFIX_WITHOUT_P2P(name -> "barrel." + name),
-        PREFIX_WITHOUT_BARREL(name -> "p2p." + name);
+        PREFIX_WITH_SWAPPED_LETTERS(name -> "barrel.pp2." + name);
 
         @SuppressWarnings("ImmutableEnumChecker")
         final UnaryOperator<String> of;
@@ -80,13 +87,16 @@ class MisspelledPropertiesTests {
     }
 
     private static void start(PropertySource<?> source, String... properties) {
-        new ApplicationContextRunner()
+        runner(source, properties).run(context -> {});
+    }
+
+    private static ApplicationContextRunner runner(PropertySource<?> source, String... properties) {
+        return new ApplicationContextRunner()
                 .withPropertyValues(properties)
                 .withUserConfiguration(WrittenPropertiesTests.NoNode.class)
                 .withConfiguration(NodeAutoConfigurations.all())
                 .withInitializer(
-                        context -> context.getEnvironment().getPropertySources().addLast(source))
-                .run(context -> {});
+                        context -> context.getEnvironment().getPropertySources().addLast(source));
     }
 
     private PropertySource<?> source(Source kind, Collection<String> keys, String directory) throws IOException {
@@ -196,7 +206,7 @@ class MisspelledPropertiesTests {
         assertThat(Files.readString(Path.of("../docs/from-erlang.md")))
                 .contains("| `" + key + "` | `" + PREFIX + property + "` |");
 
-        start(new MapPropertySource("file", Map.of("barrel_p2p." + key, "1", "spring." + PREFIX + key, "1")));
+        start(new MapPropertySource("file", Map.of("barrel_p2p." + key, "1", variable(PREFIX + key), "1")));
 
         assertThat(output.toString().lines().filter(line -> line.contains("is not a property")))
                 .hasSize(2)
@@ -210,7 +220,7 @@ class MisspelledPropertiesTests {
         "barrel.p2p.contact-nodes.first, contact-nodes",
         "barrel.p2p.contact.nodes[0], contact-nodes",
         "barrel.p2p.maps.orders.max-entries, map.maps.orders.max-entries",
-        "spring.barrel.p2p.trust-mode, auth.trust-mode"
+        "barrel.p2p.trust-mode, auth.trust-mode"
     })
     void guessedKeyIsNamedWithItsProperty(String key, String property, CapturedOutput output) {
         start(new MapPropertySource("file", Map.of(key, "1")));
@@ -219,10 +229,122 @@ class MisspelledPropertiesTests {
     }
 
     @Test
-    void secondSpellingInOneSourceIsNamed(CapturedOutput output) throws IOException {
-        start(source(Source.VARIABLES, List.of("BARREL_P2P_CLUSTERNAME", "BARREL_P2P_CLUSTER_NAME"), ""));
+    void wrongSpellingIsNamedAlthoughTheRightOneIsSetAndUsed(CapturedOutput output) {
+        start(new MapPropertySource(
+                "file",
+                Map.of(
+                        "barrel.p2p.cluster.name", "a",
+                        "barrel.p2p.cluster-name", "b",
+                        "shop.title", "${barrel.p2p.cluster-name}")));
 
-        assertThat(output).contains("BARREL_P2P_CLUSTER_NAME has no effect beside BARREL_P2P_CLUSTERNAME");
+        assertThat(output).containsOnlyOnce("has no effect").contains("barrel.p2p.cluster.name is not a property");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void propertyBelowAPrefixOfTheApplicationIsNotNamed(Source kind, CapturedOutput output) throws IOException {
+        List<String> keys = Stream.of("p2p.", "barrel.", "shop.p2p.", "parcel.p2p.", "barrel.app.", "info." + PREFIX)
+                .flatMap(prefix -> KnownProperties.names().stream().map(prefix::concat))
+                .map(key -> kind == Source.VARIABLES ? variable(key) : key)
+                .toList();
+
+        startAndFail(source(kind, keys, "others"));
+
+        assertThat(output).doesNotContain("has no effect");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FILE", "VARIABLES"})
+    void elementOfAListIsNotNamed(Source kind, CapturedOutput output) throws IOException {
+        List<String> keys = KnownProperties.names().stream()
+                .filter(name -> Collection.class.isAssignableFrom(KnownProperties.type(name)))
+                .map(PREFIX::concat)
+                .flatMap(name -> kind == Source.FILE
+                        ? Stream.of(name + "[0]", name + ".1")
+                        : Stream.of(variable(name) + "_0", variable(name.replace("-", "")) + "_1_"))
+                .toList();
+
+        startAndFail(source(kind, keys, ""));
+
+        assertThat(output).doesNotContain("is not a property");
+    }
+
+    @ConfigurationProperties("barrel.p2p")
+    record Extension(String ownLimit, Map<String, String> zones) {}
+
+    @EnableConfigurationProperties(Extension.class)
+    static class Shop {
+
+        @Value("${barrel.p2p.in-field}")
+        String field = "";
+
+        @Bean
+        String title(@Value("${shop.barrel.p2p.cluster-name}") String name) {
+            return name + field;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FILE, false", "FILE, true", "VARIABLES, false"})
+    void keyThatTheApplicationReadsIsNotNamed(Source kind, boolean lazy, CapturedOutput output) throws IOException {
+        List<String> keys = Stream.of(
+                        "barrel.p2p.own-limit",
+                        "barrel.p2p.zones.east",
+                        "barrel.p2p.in-field",
+                        "barrel.p2p.in-value",
+                        "shop.barrel.p2p.cluster-name",
+                        "barrel.p2p.unread")
+                .map(key -> kind == Source.VARIABLES ? variable(key) : key)
+                .toList();
+
+        runner(source(kind, keys, ""), "shop.title=${barrel.p2p.in-value}")
+                .withUserConfiguration(Shop.class)
+                .withInitializer(context -> {
+                    if (lazy) {
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+                    }
+                })
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce("has no effect").containsIgnoringCase("unread is not a property");
+    }
+
+    @Test
+    void prefixOfTheApplicationsVariablesIsRespected(CapturedOutput output) {
+        class Prefixed extends SystemEnvironmentPropertySource implements PropertySourceInfo {
+            Prefixed() {
+                super(
+                        "variables-systemEnvironment",
+                        Map.of("SHOP_BARREL_P2P_METADATA_ZONE", "a", "SHOP_BARREL_P2P_TRUSTMODE", "strict"));
+            }
+
+            @Override
+            public String getPrefix() {
+                return "shop";
+            }
+        }
+
+        start(new Prefixed());
+
+        assertThat(output).containsOnlyOnce("has no effect").contains("variable is SHOP_BARREL_P2P_AUTH_TRUSTMODE");
+    }
+
+    @Test
+    void oddKeysAndUnreadableValuesDoNotFailTheStart(CapturedOutput output) {
+        Map<String, Object> values = Map.of(
+                "barrel.p2p.", "1", "barrel.p2p._", "1", "barrel.p2p.x[", "1", "text", "${[} ${.} ${ä b}", "key", "");
+        runner(new MapPropertySource("encrypted", values) {
+                    @Override
+                    public @Nullable Object getProperty(String key) {
+                        if (key.equals("key")) {
+                            throw new IllegalStateException("cannot decrypt");
+                        }
+                        return super.getProperty(key);
+                    }
+                }, "barrel.p2p.unread=1")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).contains("barrel.p2p.unread is not a property");
     }
 
     @ParameterizedTest
@@ -232,7 +354,7 @@ class MisspelledPropertiesTests {
                 "management.metrics.enable.barrel.p2p.cache",
                 "management.endpoint.p2p.enabled",
                 "management.health.p2p.enabled",
-                "shop.p2p.enabled",
+                "shop.barrel.p2p.timeout",
                 "p2p.payment-limit",
                 "barrel.volume",
                 "barrel-p2p.version"

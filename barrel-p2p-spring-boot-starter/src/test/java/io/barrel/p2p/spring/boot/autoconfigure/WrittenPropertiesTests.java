@@ -146,6 +146,35 @@ class WrittenPropertiesTests {
     }
 
     @Test
+    void commentInAValueIsWarnedOfOnce(CapturedOutput output) {
+        List<String> names = List.of("cluster-name", "scope", "data-dir", "auth.key-dir", "discovery.dir");
+
+        BarrelP2pConfig config = configured(
+                names.stream().map(name -> "barrel.p2p." + name + "=a # b").toArray(String[]::new));
+
+        assertThat(config.clusterName()).isEqualTo("a # b");
+        names.forEach(name -> assertThat(output).containsOnlyOnce("barrel.p2p." + name + " is 'a # b'"));
+    }
+
+    @Test
+    void commentInTheApplicationsNameIsWarnedOfIfItIsTheScope(CapturedOutput output) {
+        configured("spring.application.name=a #b", "barrel.p2p.scope=application");
+
+        assertThat(output).contains("barrel.p2p.scope is 'a #b'");
+    }
+
+    @Test
+    void numberSignThatIsNoCommentIsAccepted(CapturedOutput output) {
+        configured(
+                "barrel.p2p.cluster-name=Plant #2",
+                "barrel.p2p.data-dir=c#/data",
+                "barrel.p2p.metadata.chat=ask in #ops",
+                "barrel.p2p.cookie=a # b");
+
+        assertThat(output).doesNotContain("comment");
+    }
+
+    @Test
     void numberOfMillisecondsIsAccepted(CapturedOutput output) {
         assertThat(configured("barrel.p2p.link.idle-timeout=1200").link().idleTimeout())
                 .hasMillis(1_200);

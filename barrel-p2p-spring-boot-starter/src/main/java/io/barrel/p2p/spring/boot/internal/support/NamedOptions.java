@@ -5,27 +5,28 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.spring.boot.internal.support.OptionProperty.Match;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -70,7 +71,7 @@ public final class NamedOptions<T extends Record>
     private boolean checked;
 
     /**
-     * Reads the properties, and warns of misspelled options.
+     * Reads the properties, and warns of misspelled options and of durations without a unit.
      *
      * @param prefix such as {@code barrel.p2p.map.maps}
      * @param kind what has the names, for warnings: {@code map}
@@ -88,9 +89,11 @@ public final class NamedOptions<T extends Record>
         this.kind = kind;
         this.existing = existing;
         this.placeholders = new PropertySourcesPlaceholdersResolver(environment);
-        List<String> options = Stream.of(type.getRecordComponents())
-                .map(option -> option.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
-                .toList();
+        Map<String, Class<?>> types = new LinkedHashMap<>();
+        for (RecordComponent option : type.getRecordComponents()) {
+            types.put(DataObjectPropertyName.toDashedForm(option.getName()), option.getType());
+        }
+        List<String> options = List.copyOf(types.keySet());
         List<OptionProperty> all = OptionProperty.below(environment, prefix, options);
         all.stream()
                 .filter(property -> property.option().isEmpty())
@@ -100,6 +103,11 @@ public final class NamedOptions<T extends Record>
         this.defaults = bind("", List.of());
         // So that a wrong value fails the start, not the first use.
         properties.stream().map(OptionProperty::name).distinct().forEach(name -> bind(name, candidates(name)));
+        properties.stream()
+                .filter(property -> types.get(property.option()) == Duration.class)
+                .flatMap(property -> MissingUnit.warning(property.key(), text(property)).stream())
+                .distinct()
+                .forEach(log::warn);
     }
 
     /** Whether no name has an option. */
@@ -202,15 +210,14 @@ public final class NamedOptions<T extends Record>
         ConfigurationPropertySource source = key -> from.stream()
                 .filter(property -> root.append(property.option()).equals(key))
                 .findFirst()
-                .filter(property -> !isBlank(property))
+                .filter(property -> !text(property).isBlank())
                 .map(property -> new ConfigurationProperty(key, property.value(), property.origin()))
                 .orElse(null);
         return new Binder(List.of(source), placeholders).bindOrCreate(root, Bindable.of(type), null);
     }
 
-    private boolean isBlank(OptionProperty property) {
-        return String.valueOf(placeholders.resolvePlaceholders(property.value()))
-                .isBlank();
+    private String text(OptionProperty property) {
+        return String.valueOf(placeholders.resolvePlaceholders(property.value()));
     }
 
     @Override
@@ -261,7 +268,7 @@ public final class NamedOptions<T extends Record>
 
     private void warnOfUnknown(OptionProperty property, List<String> options) {
         // YAML makes an empty value of a name without options. In a properties file a colon ends the key.
-        if (!isBlank(property) && warned.add("unknown " + property.key())) {
+        if (!text(property).isBlank() && warned.add("unknown " + property.key())) {
             String fix = "End it with one of " + options + ", or remove it.";
             unknown.add(ProblemCode.CONFIGURATION_IGNORED
                     .warning(property.key(), "It names no option of a " + kind + ".", fix)

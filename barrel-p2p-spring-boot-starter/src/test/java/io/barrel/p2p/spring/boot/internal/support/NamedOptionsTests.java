@@ -169,6 +169,18 @@ class NamedOptionsTests {
     }
 
     @Test
+    void durationWithoutAUnitIsWarnedOf(CapturedOutput output) throws IOException {
+        variables(Map.of("APP_MAPS_A_TIME_TO_LIVE", "${TTL:60}"));
+        yaml("app.maps: {shop.codes: {time-to-live: 3600, max-entries: 7}, b: {time-to-live: 5ms}}");
+
+        assertThat(options().get("shop.codes").timeToLive()).hasMillis(3600);
+        assertThat(output)
+                .containsOnlyOnce("app.maps.shop.codes.time-to-live=3600 means 3600ms")
+                .containsOnlyOnce("APP_MAPS_A_TIME_TO_LIVE=60 means 60ms")
+                .doesNotContain("max-entries", "app.maps.b");
+    }
+
+    @Test
     void valueThatDoesNotFitFailsTheStart() throws IOException {
         yaml("app.maps.shop.tokens.time-to-live: soon");
 
