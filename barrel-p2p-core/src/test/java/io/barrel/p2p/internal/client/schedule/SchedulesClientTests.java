@@ -26,10 +26,12 @@ import org.slf4j.LoggerFactory;
 /** What the application learns about the jobs of its node. */
 class SchedulesClientTests {
 
+    private static final NotRunning NOT_RUNNING = new NotRunning(LoggerFactory.getLogger("test"), Optional::empty);
+
     private static SchedulesClient of(StubClaimPort node) {
         Claims claims = new Claims(() -> Optional.of(node));
         claims.runEachOn(kind -> Runnable::run);
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(SchedulesClientTests.class), Optional::empty));
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
         schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
         return schedules;
     }
@@ -59,7 +61,7 @@ class SchedulesClientTests {
     void nodeWaitsForTheLastRunOfAJobThatItNoLongerHas() {
         StubClaimPort node = new StubClaimPort(CommandResult.DONE);
         Claims claims = new Claims(() -> Optional.of(node));
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(SchedulesClientTests.class), Optional::empty));
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
         List<Runnable> threads = new ArrayList<>();
         schedules.runOn(threads::add);
         ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});

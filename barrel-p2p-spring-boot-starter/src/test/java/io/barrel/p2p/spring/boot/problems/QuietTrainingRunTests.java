@@ -41,6 +41,7 @@ class QuietTrainingRunTests {
         try (ChildProcess training = Command.lightJava("-Dspring.context.exit=onRefresh")
                 .args(
                         Everything.class.getName(),
+                        "--spring.application.name=shop",
                         "--barrel.p2p.bind-address=127.0.0.1",
                         "--barrel.p2p.jdbc.enabled=true",
                         "--barrel.p2p.jdbc.lease.always=true",

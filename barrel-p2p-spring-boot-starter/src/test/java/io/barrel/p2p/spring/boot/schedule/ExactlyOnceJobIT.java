@@ -276,6 +276,7 @@ class ExactlyOnceJobIT {
         assertThat(output).containsOnlyOnce("barrel.p2p.jdbc.exactly-once.max-concurrent-runs");
     }
 
+    /** H2's data source is left out, because it writes a trace file into the working directory. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -283,8 +284,7 @@ class ExactlyOnceJobIT {
                 "org.springframework.jdbc.datasource.DriverManagerDataSource",
                 "org.postgresql.ds.PGSimpleDataSource",
                 "com.mysql.cj.jdbc.MysqlDataSource",
-                "org.mariadb.jdbc.MariaDbDataSource",
-                "org.h2.jdbcx.JdbcDataSource"
+                "org.mariadb.jdbc.MariaDbDataSource"
             })
     void sourceWithoutAPoolHasOnlyAConfiguredLimit(Class<? extends DataSource> type) throws Exception {
         DataSource source = type.getConstructor().newInstance();

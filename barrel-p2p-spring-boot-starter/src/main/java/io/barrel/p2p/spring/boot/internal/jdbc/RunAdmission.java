@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -80,7 +81,7 @@ public final class RunAdmission implements AutoCloseable {
     private int defaultMaxRuns() {
         int size = poolSize(records.dataSource());
         // A pool comes first, because it may take its connections from such a source.
-        if (size == 0 && UNPOOLED.stream().anyMatch(this::isOrWraps)) {
+        if (size == 0 && UNPOOLED.stream().anyMatch(type -> isOrWraps(records.dataSource(), type))) {
             return Integer.MAX_VALUE;
         } else if (size == 0) {
             log.info(
@@ -113,10 +114,15 @@ public final class RunAdmission implements AutoCloseable {
         return 0;
     }
 
-    private boolean isOrWraps(String typeName) {
+    /** Looks behind Spring's proxies itself, because MySQL's data source does not implement {@code isWrapperFor}. */
+    private static boolean isOrWraps(DataSource dataSource, String typeName) {
+        DataSource target = dataSource instanceof DelegatingDataSource proxy ? proxy.getTargetDataSource() : null;
+        if (target != null) {
+            return isOrWraps(target, typeName);
+        }
         try {
             Class<?> type = ClassUtils.forName(typeName, null);
-            return type.isInstance(records.dataSource()) || records.dataSource().isWrapperFor(type);
+            return type.isInstance(dataSource) || dataSource.isWrapperFor(type);
         } catch (ClassNotFoundException | SQLException | RuntimeException e) {
             log.atTrace().setCause(e).log("The DataSource is no {}", typeName);
             return false;
