@@ -222,7 +222,11 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
     /** The clients of one incarnation of a node. */
     final class Application extends SimApplication {
 
-        final SchedulesClient jobs = new SchedulesClient(() -> Optional.of(this), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(BlockingJobNodes.class), Optional::empty));
+        final SchedulesClient jobs = new SchedulesClient(
+                () -> Optional.of(this),
+                claims,
+                NoLeases.of(claims),
+                new NotRunning(LoggerFactory.getLogger(BlockingJobNodes.class), Optional::empty));
         final RemindersClient reminders = new RemindersClient(
                 () -> Optional.of(this),
                 claims,

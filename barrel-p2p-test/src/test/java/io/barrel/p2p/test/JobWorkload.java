@@ -189,7 +189,11 @@ final class JobWorkload implements SimProtocols.Listener {
 
         Application(int node) {
             super(cluster, node);
-            client = new SchedulesClient(() -> Optional.of(this), claims, NoLeases.of(claims), new NotRunning(LoggerFactory.getLogger(JobWorkload.class), Optional::empty));
+            client = new SchedulesClient(
+                    () -> Optional.of(this),
+                    claims,
+                    NoLeases.of(claims),
+                    new NotRunning(LoggerFactory.getLogger(JobWorkload.class), Optional::empty));
             client.runOn(task -> soon(() -> {
                 atWork = true;
                 task.run();

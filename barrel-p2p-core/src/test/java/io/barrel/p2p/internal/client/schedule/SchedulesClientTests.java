@@ -31,7 +31,8 @@ class SchedulesClientTests {
     private static SchedulesClient of(StubClaimPort node) {
         Claims claims = new Claims(() -> Optional.of(node));
         claims.runEachOn(kind -> Runnable::run);
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
+        SchedulesClient schedules =
+                new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
         schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
         return schedules;
     }
@@ -61,7 +62,8 @@ class SchedulesClientTests {
     void nodeWaitsForTheLastRunOfAJobThatItNoLongerHas() {
         StubClaimPort node = new StubClaimPort(CommandResult.DONE);
         Claims claims = new Claims(() -> Optional.of(node));
-        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
+        SchedulesClient schedules =
+                new SchedulesClient(() -> Optional.of(node), claims, NoLeases.of(claims), NOT_RUNNING);
         List<Runnable> threads = new ArrayList<>();
         schedules.runOn(threads::add);
         ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});

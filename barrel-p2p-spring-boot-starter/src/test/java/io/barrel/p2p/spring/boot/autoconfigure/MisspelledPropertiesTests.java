@@ -333,15 +333,17 @@ class MisspelledPropertiesTests {
     void oddKeysAndUnreadableValuesDoNotFailTheStart(CapturedOutput output) {
         Map<String, Object> values = Map.of(
                 "barrel.p2p.", "1", "barrel.p2p._", "1", "barrel.p2p.x[", "1", "text", "${[} ${.} ${ä b}", "key", "");
-        runner(new MapPropertySource("encrypted", values) {
-                    @Override
-                    public @Nullable Object getProperty(String key) {
-                        if (key.equals("key")) {
-                            throw new IllegalStateException("cannot decrypt");
-                        }
-                        return super.getProperty(key);
-                    }
-                }, "barrel.p2p.unread=1")
+        runner(
+                        new MapPropertySource("encrypted", values) {
+                            @Override
+                            public @Nullable Object getProperty(String key) {
+                                if (key.equals("key")) {
+                                    throw new IllegalStateException("cannot decrypt");
+                                }
+                                return super.getProperty(key);
+                            }
+                        },
+                        "barrel.p2p.unread=1")
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).contains("barrel.p2p.unread is not a property");

@@ -98,8 +98,8 @@ class SecretPropertiesTests {
         environment.getPropertySources().addFirst(source);
         int before = output.length();
 
-        Throwable failure =
-                catchThrowable(() -> new SpringApplicationBuilder(WrittenPropertiesTests.NoNode.class, Application.class)
+        Throwable failure = catchThrowable(
+                () -> new SpringApplicationBuilder(WrittenPropertiesTests.NoNode.class, Application.class)
                         .web(WebApplicationType.NONE)
                         .bannerMode(Banner.Mode.OFF)
                         .environment(environment)

@@ -1,7 +1,5 @@
 package io.barrel.p2p.spring.boot.payloads;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -18,12 +16,22 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Compiles generated members into the class {@code shop.App}, beside the types that all of them may use. */
 final class GeneratedSource {
 
-private static final String IMPORTS = Stream.of("com.fasterxml.jackson.annotation", "java.math", "java.time", "java.util", "java.util.concurrent", "java.util.concurrent.atomic").map("import %s.*;"::formatted).collect(Collectors.joining());
+    private static final String IMPORTS = Stream.of(
+                    "com.fasterxml.jackson.annotation",
+                    "java.math",
+                    "java.time",
+                    "java.util",
+                    "java.util.concurrent",
+                    "java.util.concurrent.atomic")
+            .map("import %s.*;"::formatted)
+            .collect(Collectors.joining());
 
     private static final String TEMPLATE = """
             package shop;
@@ -49,10 +57,22 @@ private static final String IMPORTS = Stream.of("com.fasterxml.jackson.annotatio
     private GeneratedSource() {}
 
     static URLClassLoader compile(Path directory, String members) throws IOException {
-        Path source = Files.writeString(directory.resolve("App.java"), TEMPLATE.replace("IMPORTS", IMPORTS).replace("MEMBERS", members));
+        Path source = Files.writeString(
+                directory.resolve("App.java"),
+                TEMPLATE.replace("IMPORTS", IMPORTS).replace("MEMBERS", members));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler()
-                .run(null, errors, errors, "-proc:none", "-parameters", "-cp", System.getProperty("java.class.path"), "-d", directory.toString(), source.toString());
+                .run(
+                        null,
+                        errors,
+                        errors,
+                        "-proc:none",
+                        "-parameters",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-d",
+                        directory.toString(),
+                        source.toString());
         assertThat(status).as(errors.toString(UTF_8)).isZero();
         return new URLClassLoader(new URL[] {directory.toUri().toURL()}, GeneratedSource.class.getClassLoader());
     }

@@ -91,7 +91,8 @@ class QuietTrainingRunTests {
 
         @Bean
         SmartInitializingSingleton createLazyBeans(ListableBeanFactory beans) {
-            return () -> assertThat(beans.getBeansOfType(Object.class, false, true).values())
+            return () -> assertThat(
+                            beans.getBeansOfType(Object.class, false, true).values())
                     .hasAtLeastOneElementOfType(JdbcFence.class);
         }
     }

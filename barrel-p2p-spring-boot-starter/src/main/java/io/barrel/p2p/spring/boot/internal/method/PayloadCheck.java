@@ -3,9 +3,6 @@ package io.barrel.p2p.spring.boot.internal.method;
 import static io.barrel.p2p.spring.boot.internal.method.PayloadComparison.UNTYPED;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.internal.base.problem.Problem;
-import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
@@ -20,9 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -66,7 +61,6 @@ public final class PayloadCheck {
     private final Set<List<Object>> declared = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, AtomicLong> sent = new ConcurrentHashMap<>();
     private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
-    
 
     /** For each class of which a complete object has arrived whole, whether that holds for all its objects. */
     private final Map<Class<?>, Boolean> sound = new ConcurrentHashMap<>();
@@ -86,7 +80,10 @@ public final class PayloadCheck {
             shapes(type).forEach(shape -> {
                 Stream.ofNullable(shape.unreadable).forEach(reason -> problems.report(shape.raw, reason, received));
                 // A final field may be a constant, such as a logger.
-                problems.lost(shape.raw, true, shape.fields.values().stream()
+                problems.lost(
+                        shape.raw,
+                        true,
+                        shape.fields.values().stream()
                                 .filter(state -> shape.writtenEmpty
                                         && !Modifier.isFinal(state.field().getModifiers()))
                                 .toList());
@@ -185,10 +182,13 @@ public final class PayloadCheck {
                                 payload.getClass(), root -> shapes(root).allMatch(shape -> shape.uniform));
                     }
                     Map<Type, List<@Nullable StateField>> byClass = new LinkedHashMap<>();
-differences.forEach(field -> byClass.computeIfAbsent(field == null ? type : field.owner(), any -> new ArrayList<>()).add(field));
-List<String> reasons = new ArrayList<>();
-byClass.forEach((owner, fields) -> reasons.add(problems.lost(owner, shape(owner).writtenEmpty, fields)));
-return reasons.stream().findFirst();
+                    differences.forEach(field -> byClass.computeIfAbsent(
+                                    field == null ? type : field.owner(), any -> new ArrayList<>())
+                            .add(field));
+                    List<String> reasons = new ArrayList<>();
+                    byClass.forEach(
+                            (owner, fields) -> reasons.add(problems.lost(owner, shape(owner).writtenEmpty, fields)));
+                    return reasons.stream().findFirst();
                 },
                 Optional.empty());
     }

@@ -1,61 +1,47 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
-import static io.barrel.p2p.spring.boot.internal.method.PayloadComparison.UNTYPED;
-
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
-import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.function.SingletonSupplier;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Raises one problem for each class that does not survive JSON. Texts never contain values. Any thread. */
 final class PayloadProblems {
 
-private final BeanFactory beans;
-private final Map<Type, Set<String>> lostFields = new ConcurrentHashMap<>();
+    private final BeanFactory beans;
+    private final Map<Type, Set<String>> lostFields = new ConcurrentHashMap<>();
 
-PayloadProblems(BeanFactory beans) { this.beans = beans; }
+    PayloadProblems(BeanFactory beans) {
+        this.beans = beans;
+    }
 
-/**
- * Warns of lost fields, together with those that the class has lost before. Returns the cause and the fix.
- *
- * @param fields null stands for the content of a container
- */
-String lost(Type type, boolean writtenEmpty, List<? extends @Nullable StateField> fields) {
-Set<String> all = lostFields.computeIfAbsent(type, any -> new ConcurrentSkipListSet<>());
-boolean grown = all.addAll(fields.stream().map(state -> state == null ? "its content" : "its field " + state.field().getName()).toList());
-String reason = JsonFailures.loses(type, String.join(" and ", all), writtenEmpty);
-if (grown) { report(type, reason, true); }
-return reason;
-}
+    /**
+     * Warns of lost fields, together with those that the class has lost before. Returns the cause and the fix.
+     *
+     * @param fields null stands for the content of a container
+     */
+    String lost(Type type, boolean writtenEmpty, List<? extends @Nullable StateField> fields) {
+        Set<String> all = lostFields.computeIfAbsent(type, any -> new ConcurrentSkipListSet<>());
+        boolean grown = all.addAll(fields.stream()
+                .map(state -> state == null
+                        ? "its content"
+                        : "its field " + state.field().getName())
+                .toList());
+        String reason = JsonFailures.loses(type, String.join(" and ", all), writtenEmpty);
+        if (grown) {
+            report(type, reason, true);
+        }
+        return reason;
+    }
 
     /**
      * Raises the problem of a type. Advice does not replace a warning.
@@ -77,5 +63,4 @@ return reason;
                         warning || problems.snapshot().stream().noneMatch(known -> name.equals(known.subject())))
                 .forEach(problems -> problems.raise(problem));
     }
-
 }

@@ -24,8 +24,7 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
 
     private boolean rolledBack;
 
-    private AfterCommitSynchronization(
-            String what, Supplier<CompletionStage<T>> action, Transactions transactions) {
+    private AfterCommitSynchronization(String what, Supplier<CompletionStage<T>> action, Transactions transactions) {
         this.what = what;
         this.action = action;
         this.transactions = transactions;
