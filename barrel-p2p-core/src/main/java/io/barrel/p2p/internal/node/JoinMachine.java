@@ -49,8 +49,8 @@ final class JoinMachine {
      * Whether this node may run only work that the database guards, by a lease or a record of its runs, because an
      * older node that is no member may be doing the rest. Any thread.
      */
-    boolean leavesWork() {
-        return registry.leavesWork();
+    boolean defersWork() {
+        return registry.defersWork();
     }
 
     /** As {@link NodeInput.Bootstrapping#waiting}. */
@@ -69,7 +69,7 @@ final class JoinMachine {
         // An empty search proves that this node is alone only if the registry listed this node during the search, and
         // the other nodes have had time to renew their rows.
         boolean unlisted = registry.expectsRenewals()
-                || (status == JoinStatus.REFUSED && registry.doubt() != RegistryDoubt.NO_REGISTRY);
+                || (status == JoinStatus.REFUSED && registry.state() != RegistryState.NO_REGISTRY);
         refused = tried.refusals() >= (hasNeighbours ? Math.max(2, members) : 1);
         wasRefused |= refused;
         searchEndsAt = refused ? now + SEARCH_MILLIS : wasRefused ? searchEndsAt : now;
@@ -80,7 +80,7 @@ final class JoinMachine {
     void onRegistryRead(NodeInput.RegistryRead facts, long now) {
         registry = facts;
         withoutDatabaseSince =
-                facts.doubt() == RegistryDoubt.MEMBER_WITHOUT_DATABASE ? Math.min(withoutDatabaseSince, now) : NEVER;
+                facts.state() == RegistryState.MEMBER_WITHOUT_DATABASE ? Math.min(withoutDatabaseSince, now) : NEVER;
         review(now);
     }
 
@@ -111,19 +111,19 @@ final class JoinMachine {
     }
 
     private JoinStatus decide(long now) {
-        RegistryDoubt doubt = registry.doubt();
+        RegistryState state = registry.state();
         if (now - withoutDatabaseSince >= DATABASE_MILLIS) {
             return JoinStatus.UNVERIFIED;
         } else if (isSynchronized) {
             return JoinStatus.ACCEPTED;
-        } else if (doubt == RegistryDoubt.UNVERIFIED || doubt == RegistryDoubt.MEMBER_WITHOUT_DATABASE) {
+        } else if (state == RegistryState.DATABASE_UNAVAILABLE || state == RegistryState.MEMBER_WITHOUT_DATABASE) {
             return JoinStatus.AWAITING_DATABASE;
-        } else if (doubt == RegistryDoubt.EXCLUDED || (refused && !bootstrap.outlastsRefusals())) {
+        } else if (state == RegistryState.EXCLUDED || (refused && !bootstrap.outlastsRefusals())) {
             return JoinStatus.REFUSED;
-        } else if (doubt == RegistryDoubt.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
+        } else if (state == RegistryState.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
             return JoinStatus.AWAITING_OWNER;
         }
-        boolean awaitsListedNode = doubt == RegistryDoubt.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
+        boolean awaitsListedNode = state == RegistryState.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
         return awaitsListedNode || (now < searchEndsAt && !refused) ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
     }
 }

@@ -114,12 +114,12 @@ public sealed interface NodeInput extends ProtocolInput {
      * What the registry of the node and its failed handshakes show.
      *
      * @param expectsRenewals whether expired rows may be those of running nodes, which renew them after an outage
-     * @param leavesWork whether an older node that is no member may go on with the work that needs no database
+     * @param defersWork whether an older node that is no member may go on with the work that needs no database
      */
-    record RegistryRead(RegistryDoubt doubt, boolean expectsRenewals, boolean leavesWork) implements NodeInput {
+    record RegistryRead(RegistryState state, boolean expectsRenewals, boolean defersWork) implements NodeInput {
 
         /** The input of a node without a registry. */
-        public static final RegistryRead NOTHING = new RegistryRead(RegistryDoubt.NO_REGISTRY, false, false);
+        public static final RegistryRead NOTHING = new RegistryRead(RegistryState.NO_REGISTRY, false, false);
     }
 
     /**

@@ -155,9 +155,9 @@ public final class NodeMachine {
         return handled;
     }
 
-    /** As {@link NodeInput.RegistryRead#leavesWork}. Any thread. */
-    public boolean leavesWork() {
-        return context.join.leavesWork();
+    /** As {@link NodeInput.RegistryRead#defersWork}. Any thread. */
+    public boolean defersWork() {
+        return context.join.defersWork();
     }
 
     /** The time of this node. */

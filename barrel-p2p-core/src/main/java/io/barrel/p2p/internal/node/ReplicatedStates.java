@@ -127,7 +127,7 @@ final class ReplicatedStates {
                     members,
                     () -> backlog,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
-                    context.join::leavesWork,
+                    context.join::defersWork,
                     this::isStarting,
                     clock.pauses());
             StatePorts statePorts = portsWithClock.apply(time.hybridClock());
@@ -207,7 +207,7 @@ final class ReplicatedStates {
     }
 
     void onRegistryRead(NodeInput.RegistryRead facts) {
-        if (facts.leavesWork() != context.join.leavesWork()) {
+        if (facts.defersWork() != context.join.defersWork()) {
             enqueue(ClaimReplica.NAME, new StateInput.WakeUp(), context.now);
         }
         context.join.onRegistryRead(facts, context.now);

@@ -54,7 +54,7 @@ class JoinMachineTests {
     void refusalDoesNotAffectANodeThatHasBeenSynchronized() {
         machine.onProgress(true, false, now);
         tried(3);
-        read(RegistryDoubt.EXCLUDED);
+        read(RegistryState.EXCLUDED);
 
         assertThat(changes).containsExactly(ACCEPTED);
     }
@@ -63,14 +63,14 @@ class JoinMachineTests {
     void nodeThatHasServedOutlastsRefusalsButNotAnExclusion() {
         tried(1);
         machine.onBootstrapping(new NodeInput.Bootstrapping(true, true), now);
-        read(RegistryDoubt.EXCLUDED);
+        read(RegistryState.EXCLUDED);
 
         assertThat(changes).containsExactly(REFUSED, UNOPPOSED, REFUSED);
     }
 
     @Test
     void slowOwnerOfTheTablesGetsThirtySeconds() {
-        read(RegistryDoubt.OTHER_OWNER);
+        read(RegistryState.OTHER_OWNER);
         tried(0);
 
         assertThat(after(29)).isEqualTo(AWAITING_OWNER);
@@ -80,7 +80,7 @@ class JoinMachineTests {
 
     @Test
     void listedNodeThatIsSilentHoldsWritesForTenSeconds() {
-        read(RegistryDoubt.LISTED_NODE);
+        read(RegistryState.LISTED_NODE);
         tried(0);
 
         assertThat(after(9)).isEqualTo(SEARCHING);
@@ -89,24 +89,24 @@ class JoinMachineTests {
 
     @Test
     void waitForMembersWithoutDatabaseBeginsWhenThisNodeHasOne() {
-        read(RegistryDoubt.UNVERIFIED);
+        read(RegistryState.DATABASE_UNAVAILABLE);
         assertThat(after(600)).isEqualTo(AWAITING_DATABASE);
 
-        read(RegistryDoubt.MEMBER_WITHOUT_DATABASE);
+        read(RegistryState.MEMBER_WITHOUT_DATABASE);
         assertThat(after(19)).isEqualTo(AWAITING_DATABASE);
         assertThat(after(1)).isEqualTo(UNVERIFIED);
 
         machine.onProgress(true, false, now);
-        read(RegistryDoubt.NONE);
+        read(RegistryState.NONE);
         assertThat(changes).containsExactly(AWAITING_DATABASE, UNVERIFIED, ACCEPTED);
     }
 
     @Test
     void searchProvesNothingWhileRowsMayBeMissing() {
-        machine.onRegistryRead(new NodeInput.RegistryRead(RegistryDoubt.NONE, true, false), now);
+        machine.onRegistryRead(new NodeInput.RegistryRead(RegistryState.NONE, true, false), now);
         assertThat(tried(0)).isEqualTo(UNANSWERED);
 
-        read(RegistryDoubt.NONE);
+        read(RegistryState.NONE);
         tried(1);
         assertThat(tried(0)).as("its own row was withdrawn").isEqualTo(UNANSWERED);
         assertThat(tried(0)).isEqualTo(ALONE);
@@ -117,8 +117,8 @@ class JoinMachineTests {
                 new NodeInput.ContactsTried(refusals == 0 ? ALONE : UNANSWERED, refusals), false, 1, now);
     }
 
-    private void read(RegistryDoubt doubt) {
-        machine.onRegistryRead(new NodeInput.RegistryRead(doubt, false, false), now);
+    private void read(RegistryState state) {
+        machine.onRegistryRead(new NodeInput.RegistryRead(state, false, false), now);
     }
 
     private JoinStatus after(int seconds) {

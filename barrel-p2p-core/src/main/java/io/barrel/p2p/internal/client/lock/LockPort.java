@@ -20,5 +20,5 @@ public interface LockPort extends ClaimPort {
     void onLoop(Runnable task);
 
     /** Whether a node that is no member may grant the locks that have no lease. */
-    boolean leavesWork();
+    boolean defersWork();
 }

@@ -94,7 +94,7 @@ public final class Locks implements Capability {
         completeOnStop(locks, lease.end(), () -> lease.end().complete(null));
         Runnable ask =
                 () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
-        if (exclusive == null && locks != null && locks.node.leavesWork()) {
+        if (exclusive == null && locks != null && locks.node.defersWork()) {
             decision.complete(Result.REFUSED);
         } else if (exclusive == null) {
             ask.run();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param members how many members are alive or suspected, this node included
  * @param hasBacklog whether further calls waited for the loop when the last command was applied
  * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
- * @param leavesWork whether a node that is no member goes on with the work that the database does not guard
+ * @param defersWork whether a node that is no member goes on with the work that the database does not guard
  * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
  */
@@ -38,6 +38,6 @@ public record StatePorts(
         IntSupplier members,
         BooleanSupplier hasBacklog,
         boolean alwaysLeased,
-        BooleanSupplier leavesWork,
+        BooleanSupplier defersWork,
         BooleanSupplier isStarting,
         PauseDetector pauses) {}

@@ -683,8 +683,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     /** Any thread. */
-    boolean leavesWork() {
-        return machine.leavesWork();
+    boolean defersWork() {
+        return machine.defersWork();
     }
 
     /** Any thread. */

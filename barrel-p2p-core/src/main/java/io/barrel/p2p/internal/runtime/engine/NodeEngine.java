@@ -236,8 +236,8 @@ public final class NodeEngine
     }
 
     @Override
-    public boolean leavesWork() {
-        return driver.leavesWork();
+    public boolean defersWork() {
+        return driver.defersWork();
     }
 
     /** How long the node has been in its current state. */

@@ -13,7 +13,7 @@ import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.RegistryDoubt;
+import io.barrel.p2p.internal.node.RegistryState;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
@@ -60,7 +60,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private static final long PROBE_MILLIS = 10_000;
 
     /** The most nodes that are remembered because of a failed handshake. */
-    private static final int MAX_OUTSIDERS = 2_048;
+    private static final int MAX_NON_MEMBERS = 2_048;
 
     /** The most older nodes that are dialled in one tick, to learn whether they run. */
     private static final int MAX_PROBES = 128;
@@ -73,7 +73,7 @@ public final class RegistryMonitor implements RegistryCheck {
     private final Roster roster;
     private final BiConsumer<Contact, Consumer<Boolean>> dial;
     private final Consumer<NodeInput.RegistryRead> machine;
-    private final Map<NodeId, RegistryEvidence> outsiders = new LinkedHashMap<>();
+    private final Map<NodeId, RegistryEvidence> nonMembers = new LinkedHashMap<>();
 
     /** The callbacks that wait for the next read of the registry; each is told whether that read succeeded. */
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
@@ -127,18 +127,18 @@ public final class RegistryMonitor implements RegistryCheck {
 
     private void tick() {
         loop.schedule(this::tick, TICK_MILLIS);
-        outsiders.values().forEach(evidence -> evidence.onTick(loop.now()));
+        nonMembers.values().forEach(evidence -> evidence.onTick(loop.now()));
         review();
         if (loop.now() - readAt >= (mustRenew() ? DOUBT_MILLIS : READ_MILLIS)) {
             read();
-            outsiders.values().stream()
+            nonMembers.values().stream()
                     .filter(RegistryEvidence::isWorthDialling)
                     .findFirst()
                     .ifPresent(this::dial);
         }
         if (loop.now() - redialledAt >= DOUBT_MILLIS) {
             redialledAt = loop.now();
-            outsiders.values().stream()
+            nonMembers.values().stream()
                     .filter(evidence -> evidence.wasUnverified(loop.now()))
                     .toList()
                     .forEach(this::dial);
@@ -158,7 +158,7 @@ public final class RegistryMonitor implements RegistryCheck {
 
     /** The listed nodes that have started before this one, and that its cluster has never had as members. */
     private Stream<RegistryEvidence> predecessors() {
-        return outsiders.values().stream()
+        return nonMembers.values().stream()
                 .filter(evidence -> roster.member(evidence.peer().node()).isEmpty())
                 .filter(evidence -> evidence.isOlderThan(registration(evidence).startedAt()));
     }
@@ -168,7 +168,7 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     private boolean mustRenew() {
-        return renewalDue || outsiders.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+        return renewalDue || nonMembers.values().stream().anyMatch(RegistryEvidence::isInDoubt);
     }
 
     /** Reports what the rows and the handshakes show now. */
@@ -176,12 +176,12 @@ public final class RegistryMonitor implements RegistryCheck {
         registry.rows().values().stream()
                 .filter(row -> !isMember(row.node()))
                 .forEach(row -> evidence(row.node(), row.address()));
-        outsiders
+        nonMembers
                 .values()
                 .removeIf(evidence -> isMember(evidence.peer().node())
                         || (evidence.isEmpty(loop.now()) && (accepted || !evidence.excludes(isForeign()))));
         boolean unverified = unverified().findAny().isPresent();
-        List<Finding> findings = outsiders.values().stream()
+        List<Finding> findings = nonMembers.values().stream()
                 .flatMap(evidence -> evidence.finding(isForeign()).stream())
                 .filter(finding -> unverified || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
                 .filter(finding -> status != JoinStatus.REFUSED || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
@@ -190,29 +190,29 @@ public final class RegistryMonitor implements RegistryCheck {
             undisputedSince = loop.now();
         }
         registry.report(findings);
-        boolean leavesWork = unverified || predecessors().anyMatch(RegistryEvidence::isUnprobed);
-        machine.accept(new NodeInput.RegistryRead(doubt(), expectsRenewals(), leavesWork));
+        boolean defersWork = unverified || predecessors().anyMatch(RegistryEvidence::isUnprobed);
+        machine.accept(new NodeInput.RegistryRead(state(), expectsRenewals(), defersWork));
     }
 
-    private RegistryDoubt doubt() {
+    private RegistryState state() {
         NodeRegistration ours = unverified().findAny().map(this::registration).orElse(null);
-        boolean listed = outsiders.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+        boolean listed = nonMembers.values().stream().anyMatch(RegistryEvidence::isInDoubt);
         if (isExcluded()) {
-            return RegistryDoubt.EXCLUDED;
+            return RegistryState.EXCLUDED;
         } else if (ours != null) {
             // A node without a store cannot serve from the tables: the members have the only copy of the data.
             return ours.written() && ours.storeId() != 0
-                    ? RegistryDoubt.MEMBER_WITHOUT_DATABASE
-                    : RegistryDoubt.UNVERIFIED;
+                    ? RegistryState.MEMBER_WITHOUT_DATABASE
+                    : RegistryState.DATABASE_UNAVAILABLE;
         } else if (registry.owner() == Owner.UNREAD || (listed && isForeign())) {
-            return RegistryDoubt.OTHER_OWNER;
+            return RegistryState.OTHER_OWNER;
         }
-        return listed ? RegistryDoubt.LISTED_NODE : RegistryDoubt.NONE;
+        return listed ? RegistryState.LISTED_NODE : RegistryState.NONE;
     }
 
     private RegistryEvidence evidence(NodeId node, PeerAddress address) {
         Row row = registry.rows().get(node);
-        return outsiders.computeIfAbsent(
+        return nonMembers.computeIfAbsent(
                 node, name -> new RegistryEvidence(new Peer(node, row == null ? address : row.address()), row));
     }
 
@@ -276,10 +276,10 @@ public final class RegistryMonitor implements RegistryCheck {
         reading = false;
         renewalDue |= !done;
         if (done) {
-            outsiders.forEach(
+            nonMembers.forEach(
                     (node, evidence) -> evidence.onRead(registry.rows().get(node), loop.now()));
         } else {
-            outsiders.values().forEach(evidence -> evidence.onReadFailed(loop.now()));
+            nonMembers.values().forEach(evidence -> evidence.onReadFailed(loop.now()));
         }
         callers.forEach(caller -> caller.accept(current));
         review();
@@ -318,7 +318,7 @@ public final class RegistryMonitor implements RegistryCheck {
         boolean wasMember = roster.member(node)
                 .filter(member -> member.incarnation() == peer.session().incarnation())
                 .isPresent();
-        boolean wasCopy = outsiders.containsKey(node) && outsiders.get(node).isCopy();
+        boolean wasCopy = nonMembers.containsKey(node) && nonMembers.get(node).isCopy();
         if (ours == null
                 || theirs == null
                 || wasMember
@@ -358,7 +358,7 @@ public final class RegistryMonitor implements RegistryCheck {
             return;
         }
         if (failure == null) {
-            outsiders.remove(node);
+            nonMembers.remove(node);
         } else if (failure == AuthFailure.DATABASE_MISMATCH) {
             if (report.byPeer()) {
                 // Another process of this node may have replaced or deleted its row.
@@ -368,7 +368,7 @@ public final class RegistryMonitor implements RegistryCheck {
         } else if (failure == AuthFailure.DATABASE_UNAVAILABLE && !report.incoming()) {
             // The peer is remembered even without a row, which may have expired by now. This is done only if this node
             // can use the table: one that cannot read it lacks the rows of newcomers too.
-            if (report.byPeer() && registry.registration(node).written() && outsiders.size() < MAX_OUTSIDERS) {
+            if (report.byPeer() && registry.registration(node).written() && nonMembers.size() < MAX_NON_MEMBERS) {
                 evidence(node, report.address()).onUnverified(loop.now());
             }
         } else if (report.incoming()) {
@@ -389,7 +389,7 @@ public final class RegistryMonitor implements RegistryCheck {
      */
     private void onRefusedIncoming(NodeId node, AuthFailure failure) {
         review();
-        RegistryEvidence evidence = outsiders.get(node);
+        RegistryEvidence evidence = nonMembers.get(node);
         if (evidence != null && failure == AuthFailure.COOKIE_MISMATCH) {
             if (isYounger(node)) {
                 evidence.onRegistered();
@@ -404,7 +404,7 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     private void onRefusal(NodeId node, PeerAddress address, AuthFailure reason) {
-        if (outsiders.size() < MAX_OUTSIDERS) {
+        if (nonMembers.size() < MAX_NON_MEMBERS) {
             evidence(node, address).onRefusal(reason, loop.now());
         }
     }
@@ -417,8 +417,8 @@ public final class RegistryMonitor implements RegistryCheck {
         NodeId node = failure.node();
         AuthFailure reason = failure.authentication();
         review();
-        Optional.ofNullable(request.expected()).map(outsiders::get).ifPresent(RegistryEvidence::onProbed);
-        RegistryEvidence evidence = node == null ? null : outsiders.get(node);
+        Optional.ofNullable(request.expected()).map(nonMembers::get).ifPresent(RegistryEvidence::onProbed);
+        RegistryEvidence evidence = node == null ? null : nonMembers.get(node);
         if (evidence != null && reason == AuthFailure.DATABASE_UNAVAILABLE) {
             evidence.onUnverified(loop.now());
         }
@@ -430,7 +430,7 @@ public final class RegistryMonitor implements RegistryCheck {
             return evidence.isCopy();
         }
         boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
-        if (!first && !accepted && outsiders.size() < MAX_OUTSIDERS) {
+        if (!first && !accepted && nonMembers.size() < MAX_NON_MEMBERS) {
             evidence.onPrecedes();
         }
         return first;
@@ -438,12 +438,12 @@ public final class RegistryMonitor implements RegistryCheck {
 
     /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
     private boolean isExcluded() {
-        return !accepted && outsiders.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
+        return !accepted && nonMembers.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
     }
 
     /** The nodes that would admit this one if both could use their table. An accepted node ignores younger ones. */
     private Stream<RegistryEvidence> unverified() {
-        return (accepted ? predecessors() : outsiders.values().stream()).filter(RegistryEvidence::isUnverified);
+        return (accepted ? predecessors() : nonMembers.values().stream()).filter(RegistryEvidence::isUnverified);
     }
 
     /**

@@ -61,7 +61,7 @@ public final class ClaimReplica extends OwnedState {
     /** Whether the clock of this node is right. */
     private boolean clockValid = true;
 
-    private boolean leavesWork;
+    private boolean defersWork;
     private boolean catchingUp;
 
     /** Creates a replica that knows no claims yet. */
@@ -224,7 +224,7 @@ public final class ClaimReplica extends OwnedState {
 
     /** Jobs, reminders and locks decide this for each run. */
     private boolean isLeftToNonMember(String name, Participation participation) {
-        return leavesWork
+        return defersWork
                 && !participation.isExclusive()
                 && (LeaderEvents.isOfApplication(name) || ShardEvents.NAMES.matches(name));
     }
@@ -261,8 +261,8 @@ public final class ClaimReplica extends OwnedState {
                 changed.add(name);
             });
         }
-        if (leavesWork != ports().leavesWork().getAsBoolean()) {
-            leavesWork = !leavesWork;
+        if (defersWork != ports().defersWork().getAsBoolean()) {
+            defersWork = !defersWork;
             participations.forEach((name, participation) -> {
                 if (isLeftToNonMember(name, participation)) {
                     participation.loseAll(LossReason.OUTBID);

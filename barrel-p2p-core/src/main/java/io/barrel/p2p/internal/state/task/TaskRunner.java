@@ -286,7 +286,7 @@ public final class TaskRunner {
      * does not know the reminders that this node or its peers have set.
      */
     private boolean isLeftToNonMember(LocalTask task) {
-        if (!ports.leavesWork().getAsBoolean() || ports.alwaysLeased() || task.exclusive || runs.isLimited(task.name)) {
+        if (!ports.defersWork().getAsBoolean() || ports.alwaysLeased() || task.exclusive || runs.isLimited(task.name)) {
             return false;
         }
         ScheduleEntry entry = table.entry(task.name);

@@ -16,7 +16,7 @@ import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.node.RegistryDoubt;
+import io.barrel.p2p.internal.node.RegistryState;
 import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -168,7 +168,7 @@ class RegistryMonitorTests {
 
         assertThat(isRefusalIgnored()).isTrue();
         monitor.review();
-        assertThat(facts.doubt()).isNotEqualTo(RegistryDoubt.EXCLUDED);
+        assertThat(facts.state()).isNotEqualTo(RegistryState.EXCLUDED);
     }
 
     @Test
@@ -193,12 +193,12 @@ class RegistryMonitorTests {
         registry.table.clear();
         pass(570);
 
-        assertThat(facts.doubt()).isEqualTo(RegistryDoubt.EXCLUDED);
+        assertThat(facts.state()).isEqualTo(RegistryState.EXCLUDED);
         assertThat(registry.updates).endsWith(Update.SUSPEND);
         assertThat(registry.findings).extracting(Finding::cause).containsExactly(Cause.OTHER_COOKIE);
 
         pass(60);
-        assertThat(facts.doubt()).isNotEqualTo(RegistryDoubt.EXCLUDED);
+        assertThat(facts.state()).isNotEqualTo(RegistryState.EXCLUDED);
         assertThat(registry.findings).isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.node;
 
 /** What the registry shows about nodes that are no members. If several constants apply, the last one counts. */
-public enum RegistryDoubt {
+public enum RegistryState {
     /** The node has no registry. */
     NO_REGISTRY,
 
@@ -17,7 +17,7 @@ public enum RegistryDoubt {
      * A member answers, but the two nodes cannot verify that they share a database, and this node cannot serve from the
      * tables.
      */
-    UNVERIFIED,
+    DATABASE_UNAVAILABLE,
 
     /** A member answers but cannot use its database, while this node can. */
     MEMBER_WITHOUT_DATABASE,
