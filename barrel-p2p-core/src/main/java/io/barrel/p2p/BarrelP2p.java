@@ -245,6 +245,16 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
+     * Whether other nodes keep this one out of their cluster, even if it has been synchronized without them.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean isRefused() {
+        return lifecycle.running().filter(NodeEngine::isRefused).isPresent();
+    }
+
+    /**
      * The wait of a new node for its peers; empty unless it lasts only while another instance serves.
      *
      * @hidden

@@ -28,7 +28,9 @@ final class JoinMachine {
     private JoinStatus status = JoinStatus.SEARCHING;
     private volatile NodeInput.RegistryRead registry = NodeInput.RegistryRead.NOTHING;
     private NodeInput.Bootstrapping bootstrap = NodeInput.Bootstrapping.OVER;
-    private boolean refused;
+    private volatile boolean isRefused;
+    private boolean hasNeighbours;
+    private boolean contactsRefuse;
     private boolean wasRefused;
     private boolean isSynchronized;
     private long startedAt = NEVER;
@@ -38,6 +40,14 @@ final class JoinMachine {
     /** Creates a machine in the status SEARCHING. The listener learns of each change of the status. */
     JoinMachine(Consumer<JoinStatus> listener) {
         this.listener = listener;
+    }
+
+    /**
+     * Whether contacts or registered nodes keep this node out of their cluster. Unlike the status, this can also hold
+     * for a node that has been synchronized, while it has no neighbour. Any thread.
+     */
+    boolean isRefused() {
+        return isRefused;
     }
 
     /** Whether the node must not count as synchronized from its own copy, however long its peers stay silent. */
@@ -70,9 +80,10 @@ final class JoinMachine {
         // the other nodes have had time to renew their rows.
         boolean unlisted = registry.expectsRenewals()
                 || (status == JoinStatus.REFUSED && registry.state() != RegistryState.NO_REGISTRY);
-        refused = tried.refusals() >= (hasNeighbours ? Math.max(2, members) : 1);
-        wasRefused |= refused;
-        searchEndsAt = refused ? now + SEARCH_MILLIS : wasRefused ? searchEndsAt : now;
+        this.hasNeighbours = hasNeighbours;
+        contactsRefuse = tried.refusals() >= (hasNeighbours ? Math.max(2, members) : 1);
+        wasRefused |= contactsRefuse;
+        searchEndsAt = contactsRefuse ? now + SEARCH_MILLIS : wasRefused ? searchEndsAt : now;
         review(now);
         return unlisted ? ContactSearchResult.UNANSWERED : tried.result();
     }
@@ -95,7 +106,8 @@ final class JoinMachine {
      * @param complete whether maps and reminders have been synchronized
      * @param copying whether a neighbour has entries for this node
      */
-    void onProgress(boolean complete, boolean copying, long now) {
+    void onProgress(boolean complete, boolean copying, boolean hasNeighbours, long now) {
+        this.hasNeighbours = hasNeighbours;
         isSynchronized |= complete;
         searchEndsAt = Math.min(searchEndsAt, copying && !wasRefused ? now : now + SEARCH_MILLIS);
         review(now);
@@ -103,6 +115,9 @@ final class JoinMachine {
 
     private void review(long now) {
         startedAt = Math.min(startedAt, now);
+        boolean hasJoined = isSynchronized && hasNeighbours;
+        contactsRefuse &= !hasJoined;
+        isRefused = contactsRefuse || (registry.state().isRefusal() && !hasJoined);
         JoinStatus next = decide(now);
         if (next != status) {
             status = next;
@@ -118,12 +133,12 @@ final class JoinMachine {
             return JoinStatus.ACCEPTED;
         } else if (state == RegistryState.DATABASE_UNAVAILABLE || state == RegistryState.MEMBER_WITHOUT_DATABASE) {
             return JoinStatus.AWAITING_DATABASE;
-        } else if (state == RegistryState.EXCLUDED || (refused && !bootstrap.outlastsRefusals())) {
+        } else if (state == RegistryState.EXCLUDED || (contactsRefuse && !bootstrap.outlastsRefusals())) {
             return JoinStatus.REFUSED;
         } else if (state == RegistryState.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
             return JoinStatus.AWAITING_OWNER;
         }
         boolean awaitsListedNode = state == RegistryState.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
-        return awaitsListedNode || (now < searchEndsAt && !refused) ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
+        return awaitsListedNode || (now < searchEndsAt && !contactsRefuse) ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
     }
 }

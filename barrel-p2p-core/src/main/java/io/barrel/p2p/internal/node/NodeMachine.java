@@ -155,6 +155,11 @@ public final class NodeMachine {
         return handled;
     }
 
+    /** As {@link JoinMachine#isRefused}. Any thread. */
+    public boolean isRefused() {
+        return context.join.isRefused();
+    }
+
     /** As {@link NodeInput.RegistryRead#defersWork}. Any thread. */
     public boolean defersWork() {
         return context.join.defersWork();

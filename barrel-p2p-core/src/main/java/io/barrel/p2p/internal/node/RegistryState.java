@@ -23,5 +23,10 @@ public enum RegistryState {
     MEMBER_WITHOUT_DATABASE,
 
     /** The registry is that of a cluster with another cookie. */
-    EXCLUDED
+    EXCLUDED;
+
+    /** Whether a node answers, and does not admit this one. */
+    boolean isRefusal() {
+        return this == DATABASE_UNAVAILABLE || this == MEMBER_WITHOUT_DATABASE || this == EXCLUDED;
+    }
 }

@@ -216,7 +216,7 @@ final class ReplicatedStates {
     /** Tells the {@link JoinMachine} how far the synchronization is. */
     void reviewJoin() {
         boolean copying = durable.stream().anyMatch(state -> state.sync().expectedEntries() > 0);
-        context.join.onProgress(!isStarting(), copying, context.now);
+        context.join.onProgress(!isStarting(), copying, hasNeighbours.getAsBoolean(), context.now);
     }
 
     /** Tracks who may miss removals, and whose clock counts. The member is null if the roster has dropped it. */

@@ -49,7 +49,7 @@ final class NodeProblems {
         whileRunning(STARTUP_GRACE, this::stillSynchronizing);
         whileRunning(Duration.ZERO, this::publicCookie);
         whileRunning(Duration.ZERO, this::archivedCodec);
-        whileRunning(STARTUP_GRACE, engine -> isLast(engine.info()) ? Stream.empty() : engine.discoveryProblems());
+        whileRunning(STARTUP_GRACE, engine -> isLast(engine) ? Stream.empty() : engine.discoveryProblems());
     }
 
     private void whileRunning(Duration gracePeriod, Function<NodeEngine, Stream<Problem>> check) {
@@ -80,10 +80,9 @@ final class NodeProblems {
     }
 
     /** A node whose peers have stopped is expected to find nobody. */
-    private static boolean isLast(NodeInfo info) {
-        return info.state() != NodeState.JOINED
-                && info.departedPeers() > 0
-                && info.attempts().refused() == 0;
+    private static boolean isLast(NodeEngine engine) {
+        NodeInfo info = engine.info();
+        return info.state() != NodeState.JOINED && info.departedPeers() > 0 && !engine.isRefused();
     }
 
     /** A neighbour whose view is full drops a node, which then suspects nobody and soon has another. */
@@ -114,7 +113,7 @@ final class NodeProblems {
         ContactResults tried = engine.contactResults();
         if (info.state() != NodeState.JOINING
                 || tried.reasons().isEmpty()
-                || isLast(info)
+                || isLast(engine)
                 || isUnverified(engine)
                 || engine.timeInState().compareTo(tried.mayBeFirst() ? STARTUP_GRACE : Problem.GRACE_PERIOD) < 0) {
             return Stream.empty();
@@ -126,7 +125,7 @@ final class NodeProblems {
                 null,
                 "This node has found no node to join. If others run, it works apart from them, with stale data"
                         + " and without their broadcasts. " + reasons + ".",
-                tried.refused() > 0 ? "Authentication fails: fix the cause named above." : checkNetwork(info));
+                engine.isRefused() ? "Authentication fails: fix the cause named above." : checkNetwork(info));
         return Stream.of(problem.loggedBy("io.barrel.p2p.contacts.JoinReport", Map.of()));
     }
 

@@ -32,6 +32,20 @@ class JoinMachineTests {
     }
 
     @Test
+    void synchronizedNodeIsRefusedOnlyUntilItHasANeighbour() {
+        machine.onProgress(true, false, false, now);
+        tried(1);
+        assertThat(machine.isRefused()).isTrue();
+
+        machine.onProgress(true, false, true, now);
+        machine.onProgress(true, false, false, now);
+        assertThat(machine.isRefused()).isFalse();
+
+        read(RegistryState.MEMBER_WITHOUT_DATABASE);
+        assertThat(machine.isRefused()).isTrue();
+    }
+
+    @Test
     void silenceProvesNothingForTenSecondsAfterARefusal() {
         tried(1);
         after(4);
@@ -52,7 +66,7 @@ class JoinMachineTests {
 
     @Test
     void refusalDoesNotAffectANodeThatHasBeenSynchronized() {
-        machine.onProgress(true, false, now);
+        machine.onProgress(true, false, false, now);
         tried(3);
         read(RegistryState.EXCLUDED);
 
@@ -96,7 +110,7 @@ class JoinMachineTests {
         assertThat(after(19)).isEqualTo(AWAITING_DATABASE);
         assertThat(after(1)).isEqualTo(UNVERIFIED);
 
-        machine.onProgress(true, false, now);
+        machine.onProgress(true, false, false, now);
         read(RegistryState.NONE);
         assertThat(changes).containsExactly(AWAITING_DATABASE, UNVERIFIED, ACCEPTED);
     }
@@ -123,7 +137,7 @@ class JoinMachineTests {
 
     private JoinStatus after(int seconds) {
         now += seconds * 1_000L;
-        machine.onProgress(false, false, now);
+        machine.onProgress(false, false, false, now);
         return status();
     }
 

@@ -152,6 +152,7 @@ public final class MockNode {
 
     private void stub() {
         given(node.problems()).willReturn(problems);
+        given(node.isRefused()).willAnswer(call -> attempts.refused() > 0);
         given(node.joinStatus())
                 .willAnswer(call -> attempts.refused() > 0 && departedPeers == 0 && state != NodeState.ISOLATED
                         ? JoinStatus.REFUSED

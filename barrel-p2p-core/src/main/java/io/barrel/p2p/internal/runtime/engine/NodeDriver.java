@@ -688,6 +688,11 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     /** Any thread. */
+    boolean isRefused() {
+        return machine.isRefused();
+    }
+
+    /** Any thread. */
     JoinStatus joinStatus() {
         return displacement.isConfirmed() ? JoinStatus.DISPLACED : joinStatus;
     }

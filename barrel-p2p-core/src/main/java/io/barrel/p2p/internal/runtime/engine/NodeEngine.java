@@ -143,6 +143,7 @@ public final class NodeEngine
                                 threads.discovery,
                                 context.discovery,
                                 this::info,
+                                driver::isRefused,
                                 driver.roster(),
                                 () -> DurableStates.of(this),
                                 this::feed)));
@@ -228,6 +229,11 @@ public final class NodeEngine
     /** Whether its cluster accepts the node. */
     public JoinStatus joinStatus() {
         return driver.joinStatus();
+    }
+
+    /** Whether other nodes keep this one out of their cluster, even if it has been synchronized without them. */
+    public boolean isRefused() {
+        return driver.isRefused();
     }
 
     /** Empty unless the node waits for its peers only while another instance serves. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,6 +61,7 @@ public final class BootstrapMonitor {
             Executor worker,
             DiscoveryChain discovery,
             Supplier<NodeInfo> info,
+            BooleanSupplier isRefused,
             Roster roster,
             Supplier<DurableStates> states,
             Consumer<NodeInput> machine) {}
@@ -127,7 +129,7 @@ public final class BootstrapMonitor {
                 info.state() == NodeState.JOINED || info.departedPeers() > 0,
                 members,
                 info.attempts().first(),
-                info.attempts().refused() > 0);
+                ports.isRefused().getAsBoolean());
     }
 
     private void publish() {

@@ -10,12 +10,9 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.spring.boot.internal.lifecycle.UnreadyReason.Kind;
-import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -26,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The readiness of a node, as the list of reasons against it. Health, the endpoint and the log show that list, also
- * while the {@link ReadinessGate} delays the start. Problems have no part in it. Any thread.
+ * while the {@link ReadinessGate} delays the start. Problems have no part in it. The rules are in
+ * {@link ReadinessSnapshot}, and the transitions in {@link #advance}. Any thread.
  */
 public final class NodeReadiness {
 
@@ -42,13 +40,13 @@ public final class NodeReadiness {
     private volatile BooleanSupplier usesState = () -> false;
 
     /** The node as it was when the application first accepted traffic; null before that. */
-    private volatile @Nullable NodeInfo whenReady;
+    private volatile @Nullable NodeInfo whenStarted;
 
     /** Whether the node has never been ready, and needs peers. An orchestrator stops its predecessor once it is. */
     private volatile boolean isNewcomer;
 
-    /** Whether the node has begun to serve although it may have no peer. */
-    private volatile boolean needsNoPeer;
+    /** Whether the node has been {@link JoinStatus#UNVERIFIED}, after which it needs no peer. */
+    private volatile boolean servesFromTables;
 
     private volatile List<Kind> logged = List.of();
 
@@ -67,9 +65,10 @@ public final class NodeReadiness {
         this.servesIsolated = servesIsolated;
         this.isNewcomer = minimumPeers > 0;
         application.onChange(() -> {
-            if (application.isAccepting() && whenReady == null) {
-                whenReady = node.node().orElse(null);
+            if (application.isAccepting() && whenStarted == null) {
+                whenStarted = node.node().orElse(null);
             }
+            advance();
         });
         node.problems().check(PEERS_GRACE, this::poll);
     }
@@ -84,119 +83,60 @@ public final class NodeReadiness {
         return minimumPeers;
     }
 
-    /** Why the node is not ready, in the order of the kinds; empty if it is ready. */
+    /** Why the node is not ready, in the order of the kinds; empty if it is ready. Changes nothing. */
     public List<UnreadyReason> reasons() {
+        // The data directory must have its marker before the first request can write to it.
+        boolean lacksMarker = isNewcomer && node.bootstrap().isPresent();
+        List<UnreadyReason> reasons = obstacles();
+        return reasons.isEmpty() && lacksMarker
+                ? only(Kind.TOO_FEW_PEERS, "The wait for peers ends within seconds.")
+                : reasons;
+    }
+
+    private List<UnreadyReason> obstacles() {
         NodeInfo info = node.node().orElse(null);
         NodeFailure failure = node.failure().orElse(null);
-        Map<Kind, String> found = new EnumMap<>(Kind.class);
         if (failure != null) {
-            found.put(Kind.FAILED, "An error has stopped the node: " + failure.problem());
+            return only(Kind.FAILED, "An error has stopped the node: " + failure.problem());
         } else if (info == null) {
-            found.put(Kind.STOPPED, "The node is stopped.");
-        } else {
-            node.store()
-                    .problem()
-                    .ifPresent(cause -> found.put(Kind.STORE_FAILING, String.valueOf(cause.getMessage())));
-            Optional<BootstrapMonitor> bootstrap = node.bootstrap();
-            String obstacle = bootstrap.flatMap(BootstrapMonitor::obstacle).orElse(null);
-            needsNoPeer |= minimumPeers == 1 && node.joinStatus() == JoinStatus.UNVERIFIED;
-            boolean mayBeAlone = needsNoPeer || (bootstrap.isPresent() && obstacle == null);
-            checkStart(info, mayBeAlone, found);
-            checkPeers(info, mayBeAlone, obstacle, found);
+            return only(Kind.STOPPED, "The node is stopped.");
         }
-        if (found.isEmpty() && !application.isAccepting()) {
-            found.put(
-                    Kind.REFUSING_TRAFFIC,
-                    application.isHeld()
-                            ? "A seed node has refused the node a moment ago."
-                            : "The application is starting or stopping, or refuses traffic itself.");
-        }
-        if (found.isEmpty()) {
-            isNewcomer = false;
-            node.bootstrap().ifPresent(bootstrap -> {
-                needsNoPeer = true;
-                bootstrap.onReady();
-            });
-        }
-        return found.entrySet().stream()
-                .map(reason -> new UnreadyReason(reason.getKey(), reason.getValue()))
-                .toList();
+        List<UnreadyReason> reasons = snapshot(info).reasons(minimumPeers, servesIsolated);
+        String refusing = application.isHeld()
+                ? "A seed node has refused the node a moment ago."
+                : "The application is starting or stopping, or refuses traffic itself.";
+        return reasons.isEmpty() && !application.isAccepting() ? only(Kind.REFUSING_TRAFFIC, refusing) : reasons;
     }
 
-    private void checkStart(NodeInfo info, boolean mayBeAlone, Map<Kind, String> found) {
-        NodeInfo ready = whenReady;
-        if (ready != null && info.attempts().refused() > 0 && node.joinStatus() != JoinStatus.DISPLACED) {
-            // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
-            return;
-        }
-        if (node.joinStatus().isBlocked()
-                || (info.attempts().refused() > 0
-                        && isSearching(info)
-                        && !mayBeAlone
-                        && node.joinStatus() != JoinStatus.UNVERIFIED)) {
-            found.put(Kind.REFUSED, refusal(info));
-        }
-        // A lone node has nobody to wait for.
-        if (node.store().damaged().isPresent()
-                && info.state() != NodeState.ALONE
-                && info.departedPeers() == 0
-                && (info.state() == NodeState.JOINED ? info.catchingUp() : !mayBeAlone)) {
-            found.put(
-                    Kind.STORE_DAMAGED,
-                    "The store was damaged, and no peer has sent the lost entries yet. If no peer is left, restart the node to go on without them.");
-        }
+    private static List<UnreadyReason> only(Kind kind, String detail) {
+        return List.of(new UnreadyReason(kind, detail));
+    }
+
+    private ReadinessSnapshot snapshot(NodeInfo info) {
+        Optional<BootstrapMonitor> bootstrap = node.bootstrap();
+        String obstacle = bootstrap.flatMap(BootstrapMonitor::obstacle).orElse(null);
         SyncStatus sync = node.synchronization().status();
-        // A newcomer may have given up waiting before it found its cluster.
-        boolean hasData = isNewcomer ? sync.state() == SyncState.SYNCHRONIZED : sync.hasBeenSynchronized();
-        if (!hasData && usesState.getAsBoolean()) {
-            long expected = sync.expectedEntries();
-            String progress = expected == 0 ? "" : " Entries so far: " + sync.entries() + " of " + expected + ".";
-            found.put(
-                    sync.state() == SyncState.FULL ? Kind.HEAP_FULL : Kind.NOT_SYNCHRONIZED,
-                    sync.problem().orElse("Waiting for the cluster's maps, reminders and jobs." + progress));
-        }
-        // A node that has served without a cluster stays in service when its first peer arrives.
-        boolean hasServed =
-                ready != null && !ready.catchingUp() && ready.startedAt().equals(info.startedAt());
-        if (info.catchingUp() && !hasServed) {
-            found.put(Kind.CATCHING_UP, "Waiting for the cluster's members and services.");
-        }
+        return new ReadinessSnapshot(
+                info,
+                node.joinStatus(),
+                node.isRefused(),
+                node.membership().views().active().size(),
+                sync,
+                !sync.isSynchronized() && usesState.getAsBoolean(),
+                node.store().problem().orElse(null),
+                node.store().damaged().isPresent(),
+                obstacle,
+                servesFromTables || (bootstrap.isPresent() && (obstacle == null || !isNewcomer)),
+                isNewcomer,
+                whenStarted);
     }
 
-    String refusal(NodeInfo info) {
-        if (node.joinStatus() == JoinStatus.DISPLACED) {
-            return "A later start of this node has taken its place. The wait ends when that process stops.";
-        }
-        String cause = node.joinStatus() == JoinStatus.AWAITING_DATABASE
-                ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables within a minute: "
-                : "Authentication with the seed nodes fails, and serving without them would cause a split-brain: ";
-        return cause + info.attempts().reasons() + ". The wait ends when that is corrected, or those nodes stop.";
-    }
-
-    private void checkPeers(NodeInfo info, boolean mayBeAlone, @Nullable String obstacle, Map<Kind, String> found) {
-        int peers = node.membership().views().active().size() + info.departedPeers();
-        // Otherwise the rollout that introduces the library would wait for a second node, which waits for the rollout.
-        boolean isFirst = mayBeAlone || (minimumPeers == 1 && info.attempts().first());
-        if (info.state() == NodeState.LEFT) {
-            found.put(Kind.LEFT, "The node has left its cluster. Join again, or restart the application.");
-        } else if (info.state() == NodeState.ISOLATED && !servesIsolated) {
-            found.put(
-                    Kind.ISOLATED,
-                    "All neighbours fell silent, and barrel.p2p.health.isolated is down. The node is ready again when a peer returns or a new one joins.");
-        } else if (obstacle != null && !mayBeAlone) {
-            found.put(Kind.TOO_FEW_PEERS, obstacle);
-        } else if (info.state() == NodeState.ISOLATED) {
-            if (isNewcomer && !mayBeAlone) {
-                found.put(
-                        Kind.ISOLATED,
-                        "All neighbours fell silent before the node was ready. Restart it if they are gone for good.");
-            }
-        } else if (!isFirst && (peers < minimumPeers || (minimumPeers > 0 && isSearching(info)))) {
-            String seeds = String.join(", ", info.attempts().reasons().keySet());
-            found.put(
-                    Kind.TOO_FEW_PEERS,
-                    "The node has " + Problem.count(peers, "neighbour") + ", and barrel.p2p.health.minimum-peers is "
-                            + minimumPeers + "." + (seeds.isEmpty() ? "" : " It waits for " + seeds + "."));
+    /** Makes the transitions that are due, after each change of the application's state and every few seconds. */
+    private synchronized void advance() {
+        servesFromTables |= minimumPeers == 1 && node.joinStatus() == JoinStatus.UNVERIFIED;
+        if (minimumPeers > 0 && application.isAccepting() && obstacles().isEmpty()) {
+            node.bootstrap().ifPresent(BootstrapMonitor::onReady);
+            isNewcomer = false;
         }
     }
 
@@ -207,7 +147,8 @@ public final class NodeReadiness {
 
     /** Logs changes while the application runs, and reports the lack of peers, which the node itself does not know. */
     private Stream<Problem> poll() {
-        if (whenReady == null || !application.isAccepting()) {
+        advance();
+        if (whenStarted == null || !application.isAccepting()) {
             return Stream.empty();
         }
         List<UnreadyReason> reasons = reasons();

@@ -155,7 +155,7 @@ public final class ReadinessGate implements DisposableBean {
 
     private Optional<String> obstacle(NodeInfo info) {
         if (node.joinStatus().isBlocked()) {
-            return Optional.of(readiness.refusal(info));
+            return Optional.of(ReadinessSnapshot.refusal(node.joinStatus(), info));
         }
         return database == null ? Optional.empty() : database.view().problem();
     }
@@ -168,7 +168,6 @@ public final class ReadinessGate implements DisposableBean {
     }
 
     private void releaseWhenAccepted() {
-
         Duration sinceError = ERROR_PERIOD;
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
@@ -180,7 +179,7 @@ public final class ReadinessGate implements DisposableBean {
             }
             if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
                 sinceError = Duration.ZERO;
-                joinLog.atError().log("The application does not become ready: {}", readiness.refusal(info));
+                joinLog.atError().log("The application does not become ready: {}", ReadinessSnapshot.refusal(status, info));
             }
             sinceError = sinceError.plus(STEP);
             LockSupport.parkNanos(STEP.toNanos());
