@@ -125,7 +125,7 @@ public sealed interface NodeInput extends ProtocolInput {
     /**
      * The progress of a starting node that waits for its peers only while another instance serves.
      *
-     * @param waiting whether the node has not been ready yet
+     * @param waiting whether the node has not been ready yet, or may still take that back
      * @param outlastsRefusals whether the node may ignore refusals, because it has served before and no other instance
      *     serves at present
      */

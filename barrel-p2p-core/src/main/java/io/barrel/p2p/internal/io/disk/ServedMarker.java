@@ -20,6 +20,17 @@ public record ServedMarker(Path path) {
         return Files.exists(path);
     }
 
+    /** Deletes the file if it exists. */
+    public void delete() {
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            log.atWarn()
+                    .setCause(e)
+                    .log("{} cannot be deleted, so after a restart this node counts as one with data", path);
+        }
+    }
+
     /** Creates the file if it is missing. */
     public void write() {
         try {

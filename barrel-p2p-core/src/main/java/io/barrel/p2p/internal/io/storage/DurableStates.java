@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,11 @@ public record DurableStates(SyncView maps, SyncView reminders) {
                 .filter(part -> !part.startsWith("0 "))
                 .collect(Collectors.joining(", "));
         return list.isEmpty() ? "no entries" : list.replaceFirst(", (?!.*,)", " and ");
+    }
+
+    /** Whether something holds for both. */
+    public boolean all(Predicate<SyncView> condition) {
+        return condition.test(maps) && condition.test(reminders);
     }
 
     /** The sum of one of their numbers. */

@@ -16,6 +16,9 @@ final class NeighbourSyncTable {
 
         boolean reported;
 
+        /** Whether any sync session with it has been completed, even one without the archive. */
+        boolean copied;
+
         /** Its latest summary; null if it has sent none. */
         @Nullable
         ReplicaSummary state;
@@ -83,6 +86,17 @@ final class NeighbourSyncTable {
             neighbour.distanceAtSync = distance;
             neighbour.syncStartedAt = startedAt;
         }
+    }
+
+    void onCopied(NodeId node) {
+        Neighbour neighbour = all.get(node);
+        if (neighbour != null) {
+            neighbour.copied = true;
+        }
+    }
+
+    boolean areCopied() {
+        return all.values().stream().allMatch(neighbour -> neighbour.copied);
     }
 
     /** Marks their summaries as possibly out of date. */

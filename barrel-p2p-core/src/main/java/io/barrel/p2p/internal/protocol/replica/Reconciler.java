@@ -32,7 +32,10 @@ final class Reconciler {
         void onImported();
 
         /** The copy has all that the store had. */
-        void onReconciled();
+        void onReconciled(boolean hadCheckpoint);
+
+        /** As {@link ReplicaSummary#provisional}. */
+        boolean isProvisional();
     }
 
     private final DurableEntryTable table;
@@ -47,6 +50,7 @@ final class Reconciler {
     private boolean required;
 
     private boolean hasReconciled;
+    private boolean withholdsCheckpoint;
     private long requestId;
     private boolean aheadOfStore;
 
@@ -117,6 +121,19 @@ final class Reconciler {
             attempt.outdated = true;
         }
         require(now);
+    }
+
+    /** A provisional copy does not write the first checkpoint, which says that the store has the cluster's entries. */
+    boolean withholdsCheckpoint() {
+        return withholdsCheckpoint;
+    }
+
+    /** Reconciles again if the copy is no longer provisional. */
+    void writeWithheldCheckpoint(long now) {
+        if (withholdsCheckpoint && !owner.isProvisional()) {
+            withholdsCheckpoint = false;
+            require(now);
+        }
     }
 
     void handle(SharedStoreInput input, long now) {
@@ -221,12 +238,13 @@ final class Reconciler {
             retry(now);
         } else if (current.checkpoint == null) {
             SharedStoreOutput.Repair last = current.reconciliation().finish(lineages, random);
-            current.checkpoint = current.reconciliation().checkpoint(last);
+            withholdsCheckpoint = owner.isProvisional() && current.reconciliation().lastCheckpoint() == null;
+            current.checkpoint = current.reconciliation().checkpoint(last, withholdsCheckpoint);
             request(last);
         } else {
             current.reconciliation().onCompleted();
             end(current, current.checkpoint, now);
-            owner.onReconciled();
+            owner.onReconciled(current.reconciliation().lastCheckpoint() != null);
         }
     }
 

@@ -235,12 +235,12 @@ final class Reconciliation {
         return repair;
     }
 
-    /** Returns the checkpoint that says so, and adds it to the last repair. */
-    StoreCheckpoint checkpoint(SharedStoreOutput.Repair repair) {
+    /** Returns the checkpoint that says so, and adds it to the last repair unless it is withheld. */
+    StoreCheckpoint checkpoint(SharedStoreOutput.Repair repair, boolean withheld) {
         ReplicaSummary copy = new ReplicaSummary(
                 history.lineage(), history.lineageSince(), history.horizon(), 0, false, table.tree.size(), true);
         StoreCheckpoint checkpoint = new StoreCheckpoint(startedAt, copy, table.tombstones(), self);
-        if (clockSkewMillis == 0) {
+        if (clockSkewMillis == 0 && !withheld) {
             repair.write().add(checkpoint.toRow());
         }
         return checkpoint;

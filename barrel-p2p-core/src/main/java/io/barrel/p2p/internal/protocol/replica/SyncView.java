@@ -22,6 +22,8 @@ public final class SyncView {
     volatile Phase phase = Phase.WAITING;
     volatile boolean hasBeenSynchronized;
     volatile boolean hasServedCopy;
+    volatile boolean hasStoredCopy;
+    volatile boolean hasNeighboursCopies;
     volatile int entries;
     volatile int expectedEntries;
     volatile int tombstones;
@@ -47,6 +49,16 @@ public final class SyncView {
     /** Whether it was synchronized with a copy that is not {@linkplain ReplicaSummary#provisional provisional}. */
     public boolean hasServedCopy() {
         return hasServedCopy;
+    }
+
+    /** Whether it has loaded a shared store with which its cluster had been reconciled. */
+    public boolean hasStoredCopy() {
+        return hasStoredCopy;
+    }
+
+    /** Whether it is synchronized, and has completed a sync session with each of its neighbours. */
+    public boolean hasNeighboursCopies() {
+        return hasNeighboursCopies;
     }
 
     /** How many entries it holds, tombstones included. */

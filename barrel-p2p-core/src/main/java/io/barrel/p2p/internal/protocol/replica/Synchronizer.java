@@ -246,7 +246,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return !neighbours.isEmpty() || ports.hasNeighbours().getAsBoolean();
     }
 
-    private boolean isProvisional() {
+    @Override
+    public boolean isProvisional() {
         return !view.hasServedCopy && ports.isBootstrapping().getAsBoolean();
     }
 
@@ -254,6 +255,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void tick() {
         period = 0;
         history.checkpoint();
+        if (reconciler != null) {
+            reconciler.writeWithheldCheckpoint(now);
+        }
         if (needsConfirmation() && now >= confirmAt) {
             requestConfirmation();
         }
@@ -397,7 +401,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             next = 0;
         } else if (!isSynchronized() && !left) {
             next = isFull() ? SLOW_POLL_MILLIS : POLL_MILLIS;
-        } else if (needsConfirmation()) {
+        } else if (needsConfirmation() || (reconciler != null && reconciler.withholdsCheckpoint())) {
             next = SLOW_POLL_MILLIS;
         } else {
             next = history.isOnDisk() ? IDLE_MILLIS : 0;
@@ -410,6 +414,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     private void publish() {
         boolean isSynchronized = isSynchronized();
+        view.hasNeighboursCopies = isSynchronized && neighbours.areCopied();
         view.entries = table.tree.size();
         view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.maxEntries());
         view.tombstones = table.tombstones();
@@ -445,7 +450,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     @Override
-    public void onReconciled() {
+    public void onReconciled(boolean hadCheckpoint) {
+        view.hasStoredCopy |= hadCheckpoint;
         if (state == CopyStatus.LOADING) {
             markSynchronized();
             if (epoch != loadingEpoch) {
@@ -538,6 +544,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         checkOverflow();
         ReplicaSummary peer = session.peerSummary;
         if (session.epoch == epoch && !isFull() && lineages.onSyncCompleted(session)) {
+            neighbours.onCopied(session.peer());
             if (peer == null || session.withArchive || peer.full()) {
                 neighbours.onSyncCompleted(session.peer(), peer == null ? 0 : peer.distance(), session.startedAt);
             }

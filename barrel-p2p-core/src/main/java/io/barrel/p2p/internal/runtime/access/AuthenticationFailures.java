@@ -111,7 +111,10 @@ public final class AuthenticationFailures {
                 "Give each node its own barrel.p2p.node-name, data directory and certificate.";
             case KEY_MISMATCH, UNTRUSTED_KEY, REVOKED ->
                 "If the refused node belongs here under that name, read identity.publicKey from its /actuator/p2p/auth,"
-                        + " and POST it as publicKey to /actuator/p2p/trust/{node} on each member. Otherwise, stop it.";
+                        + " and POST it as publicKey to /actuator/p2p/trust/{node} on each member. If the endpoint is"
+                        + " read-only, write it to keys/trusted/{node}.pub in each member's data directory, and restart"
+                        + " the members one by one; in a StatefulSet, delete their pods, because a rollout stops at"
+                        + " the refused one. If the node does not belong here, stop it.";
             default -> "The log of the refused node names the setting to check. If it does not belong here, stop it.";
         };
     }

@@ -2,6 +2,8 @@ package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.text.LogSafeText;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,10 +29,20 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
      *
      * @param listsSelf whether the DNS name of the peers lists this node; if not, DNS may be failing, and an empty
      *     answer for the ready instances proves nothing
-     * @param peers the addresses under the DNS name of the peers, except this node's
-     * @param serving the addresses under the DNS name of the ready instances, except this node's
+     * @param unreached the addresses under the DNS name of the peers that belong to no live member
+     * @param serving the addresses of the other instances under the DNS name of the ready ones
      */
-    record Listing(boolean listsSelf, Set<String> peers, Set<String> serving) {
+    record Listing(boolean listsSelf, Set<String> unreached, Set<String> serving) {
+
+        /** Compares resolved addresses. One that only the ready name lists is no instance, but a wildcard record. */
+        static Listing of(Set<String> self, Set<String> members, Set<String> peers, Set<String> ready) {
+            Set<String> others = new HashSet<>(peers);
+            boolean listsSelf = others.removeAll(self);
+            Set<String> serving = new HashSet<>(ready);
+            serving.removeIf(address -> self.contains(address) || (listsSelf && !peers.contains(address)));
+            others.removeAll(members);
+            return new Listing(listsSelf, others, serving);
+        }
 
         boolean isIdle() {
             return listsSelf && serving.isEmpty();
@@ -42,18 +54,25 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
      *
      * @param hasServed whether a node has been ready with its data directory
      * @param hasServedCopy whether this node has synchronized with a member that has been ready
+     * @param hasStoredCopy whether this node has loaded a database with which its cluster had been reconciled
+     * @param hasNeighboursCopies whether this node has synchronized with each of its neighbours
      * @param hasPeer whether this node has a neighbour, or its last neighbour has left gracefully
-     * @param members the addresses of the live members
      * @param listedAlone as {@link JoinCoordinator#wasListedAlone}
      * @param refused whether a seed node refuses this node
      */
     record Node(
             boolean hasServed,
             boolean hasServedCopy,
+            boolean hasStoredCopy,
+            boolean hasNeighboursCopies,
             boolean hasPeer,
-            Set<String> members,
             boolean listedAlone,
-            boolean refused) {}
+            boolean refused) {
+
+        boolean hasData() {
+            return hasServed || hasServedCopy || hasStoredCopy;
+        }
+    }
 
     /** The state before the first DNS answer. */
     static Bootstrap of(BootstrapConfig config) {
@@ -65,15 +84,21 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
         return new Bootstrap(config, next, now, idle);
     }
 
-    /**
-     * Whether the node may be ready at once: it has the data of a member that has been ready, or no instance serves and
-     * all that DNS lists are its members.
-     */
+    /** Whether the node may be ready at once, because no instance can have data that it lacks. */
     boolean needsNoWait(Node node) {
-        return (node.hasPeer() && node.hasServedCopy())
-                || (listing.isIdle()
-                        && (node.listedAlone()
-                                || (node.hasPeer() && unreached(node).isEmpty())));
+        boolean hasJoinedAll = node.hasPeer() && listing.listsSelf() && listing.unreached().isEmpty();
+        if (node.hasPeer() && node.hasServedCopy()) {
+            return true;
+        } else if (listing.isIdle()) {
+            return hasJoinedAll || node.listedAlone() || (node.hasStoredCopy() && !node.refused());
+        }
+        // An instance without a readiness probe is listed as ready while it waits itself.
+        return hasJoinedAll && node.hasNeighboursCopies();
+    }
+
+    /** Whether the node has none of the cluster's data, while an instance serves that it cannot reach. */
+    boolean isOvertaken(Node node) {
+        return !node.hasData() && listing.listsSelf() && !Collections.disjoint(listing.serving(), listing.unreached());
     }
 
     /**
@@ -101,13 +126,13 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
         } else if (node.refused() && !node.hasServed()) {
             return Optional.of(
                     "No instance serves, but one that may have the data refuses this node. Give both the same"
-                            + " cookie, or delete that instance to give up its data.");
+                            + " cookie, or undo the rollout.");
         }
         long remaining = waitMillis(node) - idleMillis;
         return remaining <= 0
                 ? Optional.empty()
                 : Optional.of("No other instance serves. This node starts the cluster within "
-                        + HumanDuration.of(remaining) + ", unless one becomes ready. " + loss(node));
+                        + HumanDuration.of(remaining) + ", unless one becomes ready. " + loss());
     }
 
     /**
@@ -121,19 +146,13 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
     }
 
     /** Describes the data that may be lost if the node becomes ready without waiting longer. */
-    String loss(Node node) {
-        Set<String> unreached = unreached(node);
+    String loss() {
+        Set<String> unreached = listing.unreached();
         return unreached.isEmpty()
                 ? "DNS lists no instance that it cannot reach."
                 : "It cannot reach the instances at " + text(unreached)
                         + ", which may have crashed. Without volumes or a"
                         + " database, the maps, reminders and jobs that only they have are lost when they are replaced.";
-    }
-
-    private Set<String> unreached(Node node) {
-        Set<String> unreached = new TreeSet<>(listing.peers());
-        unreached.removeAll(node.members());
-        return unreached;
     }
 
     private static String text(Set<String> addresses) {

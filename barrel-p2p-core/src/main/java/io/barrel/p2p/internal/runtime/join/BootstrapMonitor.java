@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.join;
 
+import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
@@ -10,13 +11,16 @@ import io.barrel.p2p.internal.io.disk.ServedMarker;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
-import java.util.HashSet;
+import io.barrel.p2p.wire.PeerAddress;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,11 +48,18 @@ public final class BootstrapMonitor {
     private final Ports ports;
     private final ServedMarker marker;
     private final boolean hasServed;
-    private final AtomicBoolean ready = new AtomicBoolean();
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
     private volatile Bootstrap bootstrap;
 
     /** How many DNS answers have lacked this node since it became ready. */
     private volatile int unlisted;
+
+    private enum Stage {
+        WAITING,
+        /** The node has given up waiting without the cluster's data, and DNS has not listed it as ready yet. */
+        TENTATIVE,
+        READY
+    }
 
     /**
      * What the monitor uses of its node.
@@ -85,19 +96,34 @@ public final class BootstrapMonitor {
 
     /** Why the node is not ready, and what ends that; empty if it needs no further peer. */
     public Optional<String> obstacle() {
-        return ready.get() ? Optional.empty() : bootstrap.obstacle(node());
+        return stage.get() == Stage.WAITING ? bootstrap.obstacle(node()) : Optional.empty();
     }
 
     /** Records that the node has become ready. The first call writes the marker, and blocks on the disk. */
-    public void onReady() {
-        if (!ready.getAndSet(true)) {
+    public synchronized void onReady() {
+        if (stage.get() == Stage.WAITING) {
             Bootstrap.Node node = node();
-            if (!bootstrap.needsNoWait(node) && bootstrap.listing().isIdle()) {
-                log.atWarn().log("No other instance serves, so this node starts the cluster. {}", bootstrap.loss(node));
+            boolean givesUp = !bootstrap.needsNoWait(node) && bootstrap.listing().isIdle();
+            if (givesUp) {
+                log.atWarn().log("No other instance serves, so this node starts the cluster. {}", bootstrap.loss());
             }
             marker.write();
+            stage.set(givesUp && !node.hasData() ? Stage.TENTATIVE : Stage.READY);
             Tasks.executeOrDrop(ports.loop(), this::publish);
         }
+    }
+
+    /**
+     * Undoes {@link #onReady} if the node gave up waiting without the cluster's data, and another instance serves
+     * before this one does. Returns whether it did, and then blocks on the disk.
+     */
+    public synchronized boolean resumeWaitIfOvertaken() {
+        if (!bootstrap.isOvertaken(node()) || !stage.compareAndSet(Stage.TENTATIVE, Stage.WAITING)) {
+            return false;
+        }
+        log.atWarn().log("Another instance serves after all, so this node waits for its data again");
+        marker.delete();
+        return true;
     }
 
     /**
@@ -119,15 +145,12 @@ public final class BootstrapMonitor {
     private Bootstrap.Node node() {
         NodeInfo info = ports.info().get();
         DurableStates states = ports.states().get();
-        Set<String> members = ports.roster().members().stream()
-                .filter(member -> member.status() == MemberStatus.ALIVE)
-                .map(member -> member.address().host())
-                .collect(Collectors.toSet());
         return new Bootstrap.Node(
                 hasServed,
-                states.maps().hasServedCopy() && states.reminders().hasServedCopy(),
+                states.all(SyncView::hasServedCopy),
+                states.all(SyncView::hasStoredCopy),
+                states.all(SyncView::hasNeighboursCopies),
                 info.state() == NodeState.JOINED || info.departedPeers() > 0,
-                members,
                 info.attempts().first(),
                 ports.isRefused().getAsBoolean());
     }
@@ -135,7 +158,7 @@ public final class BootstrapMonitor {
     private void publish() {
         ports.machine()
                 .accept(
-                        ready.get()
+                        stage.get() == Stage.READY
                                 ? NodeInput.Bootstrapping.OVER
                                 : new NodeInput.Bootstrapping(true, bootstrap.outlastsRefusals(node())));
     }
@@ -151,28 +174,35 @@ public final class BootstrapMonitor {
      * for the ready instances can be trusted.
      */
     private void lookUp() {
-        Set<String> self =
-                config.resolver().apply(ports.info().get().self().address().host());
-        Set<String> serving = new HashSet<>(config.resolver().apply(config.readyName()));
-        Set<String> peers = new HashSet<>();
-        ports.discovery()
-                .dnsContacts()
-                .forEach(contact ->
-                        peers.addAll(config.resolver().apply(contact.address().host())));
-        boolean listedAsReady = serving.removeAll(self);
-        Bootstrap.Listing listing = new Bootstrap.Listing(peers.removeAll(self), peers, serving);
-        Tasks.executeOrDrop(ports.loop(), () -> onListed(listing, listedAsReady));
+        Set<String> self = resolve(Stream.of(ports.info().get().self().address()));
+        Set<String> members = resolve(ports.roster().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE)
+                .map(Member::address));
+        Set<String> serving = config.resolver().apply(config.readyName());
+        Set<String> peers = resolve(ports.discovery().dnsContacts().stream().map(Contact::address));
+        Bootstrap.Listing listing = Bootstrap.Listing.of(self, members, peers, serving);
+        Tasks.executeOrDrop(ports.loop(), () -> onListed(listing, !Collections.disjoint(serving, self)));
+    }
+
+    /** Gives host names, and the spellings of an IPv6 address, one form. */
+    private Set<String> resolve(Stream<PeerAddress> addresses) {
+        return addresses
+                .flatMap(address -> config.resolver().apply(address.host()).stream())
+                .collect(Collectors.toSet());
     }
 
     private void onListed(Bootstrap.Listing listing, boolean listedAsReady) {
         bootstrap = bootstrap.after(listing, ports.loop().now());
+        if (listedAsReady) {
+            stage.compareAndSet(Stage.TENTATIVE, Stage.READY);
+        }
         publish();
-        if (ready.get() && listedAsReady) {
+        if (listedAsReady && stage.get() == Stage.READY) {
             unlisted = 0;
             return;
         }
         int before = unlisted;
-        unlisted = ready.get() && listing.listsSelf() ? before + 1 : before;
+        unlisted = stage.get() == Stage.WAITING ? 0 : before + (listing.listsSelf() ? 1 : 0);
         ports.loop().schedule(this::poll, POLL_MILLIS);
     }
 }

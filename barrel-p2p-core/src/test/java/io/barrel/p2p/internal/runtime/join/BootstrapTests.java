@@ -9,11 +9,13 @@ import org.junit.jupiter.api.Test;
 class BootstrapTests {
 
     private static final Set<String> OLD = Set.of("10.0.0.1");
+    private static final Set<String> SELF = Set.of("10.0.0.2");
+    private static final Set<String> BOTH = Set.of("10.0.0.1", "10.0.0.2");
     private static final Bootstrap.Listing SERVING = new Bootstrap.Listing(true, OLD, OLD);
     private static final Bootstrap.Listing CRASHING = new Bootstrap.Listing(true, OLD, Set.of());
     private static final Bootstrap.Listing DNS_FAILS = new Bootstrap.Listing(false, Set.of(), Set.of());
-    private static final Bootstrap.Node EMPTY = new Bootstrap.Node(false, false, false, Set.of(), false, false);
-    private static final Bootstrap.Node SERVED = new Bootstrap.Node(true, false, false, Set.of(), false, false);
+    private static final Bootstrap.Node EMPTY = node();
+    private static final Bootstrap.Node SERVED = node(Fact.SERVED);
 
     private Bootstrap bootstrap = Bootstrap.of(new BootstrapConfig("ready", Duration.ofMinutes(6)));
     private long now;
@@ -23,9 +25,9 @@ class BootstrapTests {
         list(SERVING, 3_600);
 
         assertThat(bootstrap.obstacle(SERVED).orElseThrow()).contains("10.0.0.1 serve");
-        assertThat(bootstrap.obstacle(new Bootstrap.Node(false, false, true, Set.of("10.0.0.2"), false, false)))
+        assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.NEIGHBOURS_COPIES, Fact.STORED_COPY)))
                 .isPresent();
-        assertThat(bootstrap.obstacle(new Bootstrap.Node(false, true, true, OLD, false, false)))
+        assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.SERVED_COPY)))
                 .isEmpty();
     }
 
@@ -66,19 +68,61 @@ class BootstrapTests {
         list(CRASHING, 3_600);
 
         assertThat(bootstrap
-                        .obstacle(new Bootstrap.Node(false, false, false, Set.of(), false, true))
+                        .obstacle(node(Fact.REFUSED))
                         .orElseThrow())
-                .contains("delete that instance");
-        assertThat(bootstrap.outlastsRefusals(new Bootstrap.Node(true, false, false, Set.of(), false, true)))
+                .contains("same cookie");
+        assertThat(bootstrap.outlastsRefusals(node(Fact.SERVED, Fact.REFUSED)))
                 .isTrue();
     }
 
     @Test
     void nodesThatAllReachEachOtherDoNotWait() {
+        list(Bootstrap.Listing.of(SELF, BOTH, BOTH, Set.of()), 1);
+
+        assertThat(bootstrap.obstacle(node(Fact.PEER))).isEmpty();
+    }
+
+    @Test
+    void memberThatIsListedAsReadyMustHaveBeenCopied() {
+        list(Bootstrap.Listing.of(SELF, BOTH, BOTH, OLD), 1);
+
+        assertThat(bootstrap.obstacle(node(Fact.PEER))).isPresent();
+        assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.NEIGHBOURS_COPIES))).isEmpty();
+    }
+
+    @Test
+    void databaseEndsTheWaitUnlessTheNodeIsRefused() {
         list(CRASHING, 1);
 
-        assertThat(bootstrap.obstacle(new Bootstrap.Node(false, false, true, OLD, false, false)))
-                .isEmpty();
+        assertThat(bootstrap.obstacle(node(Fact.STORED_COPY))).isEmpty();
+        assertThat(bootstrap.obstacle(node(Fact.STORED_COPY, Fact.REFUSED))).isPresent();
+    }
+
+    @Test
+    void addressThatOnlyTheReadyNameListsIsIgnoredWhileThePeersNameWorks() {
+        assertThat(Bootstrap.Listing.of(SELF, SELF, SELF, OLD).serving()).isEmpty();
+        assertThat(Bootstrap.Listing.of(SELF, SELF, Set.of(), OLD).serving()).isEqualTo(OLD);
+    }
+
+    private enum Fact {
+        SERVED,
+        SERVED_COPY,
+        STORED_COPY,
+        NEIGHBOURS_COPIES,
+        PEER,
+        REFUSED
+    }
+
+    private static Bootstrap.Node node(Fact... facts) {
+        Set<Fact> all = Set.of(facts);
+        return new Bootstrap.Node(
+                all.contains(Fact.SERVED),
+                all.contains(Fact.SERVED_COPY),
+                all.contains(Fact.STORED_COPY),
+                all.contains(Fact.NEIGHBOURS_COPIES),
+                all.contains(Fact.PEER),
+                false,
+                all.contains(Fact.REFUSED));
     }
 
     /** DNS gives that answer once a second. */

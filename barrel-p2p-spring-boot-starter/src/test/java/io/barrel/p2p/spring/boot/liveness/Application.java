@@ -85,7 +85,7 @@ final class Application {
     /** Writes or removes an entry, or schedules a reminder, if a pod serves. */
     void request() {
         List<Instance> serving = kubelet.running().stream()
-                .filter(instance -> instance.pod.ready)
+                .filter(instance -> instance.pod.ready && instance.pod.hasProbe)
                 .toList();
         if (serving.isEmpty()) {
             return;

@@ -28,6 +28,10 @@ final class Dns {
     private final Cache server;
 
     boolean failing;
+    boolean hasWildcard;
+
+    /** What the resolver puts before each address. */
+    String prefix = "";
 
     private record Answer(List<PeerAddress> addresses, long expiresAt) {}
 
@@ -71,11 +75,13 @@ final class Dns {
 
         /** The addresses of {@link #READY}, which are none if DNS fails. Any other host is an address. */
         Set<String> resolve(String host) {
-            return host.equals(READY)
-                    ? cache.get(READY).stream()
-                            .map(PeerAddress::host)
-                            .collect(Collectors.toCollection(LinkedHashSet::new))
-                    : Set.of(host);
+            if (!host.equals(READY)) {
+                return Set.of(prefix + host);
+            }
+            Set<String> ready = cache.get(READY).stream()
+                    .map(address -> prefix + address.host())
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+            return ready.isEmpty() && hasWildcard && !failing ? Set.of("192.0.2.1") : ready;
         }
     }
 

@@ -37,6 +37,12 @@ final class Kubelet implements AutoCloseable {
     /** The revisions whose processes crash at their start, before they have a node. */
     final Set<Integer> crashing = new HashSet<>();
 
+    /** The revisions whose probes fail for a reason outside the node. */
+    final Set<Integer> unhealthy = new HashSet<>();
+
+    /** The revisions that use the database although the setup has none. */
+    final Set<Integer> withDatabase = new HashSet<>();
+
     final Dns dns;
     final Database database;
 
@@ -56,6 +62,7 @@ final class Kubelet implements AutoCloseable {
     private final List<Instance> killed = new ArrayList<>();
 
     private int addresses;
+    private boolean udpIsOpen;
 
     Kubelet(Setup setup, MemoryNetwork network, SplittableRandom random, Story story, Path directory) {
         this.setup = setup;
@@ -69,7 +76,7 @@ final class Kubelet implements AutoCloseable {
     }
 
     /** Creates a pod with a new address. It gets the volume of an earlier pod of that name. */
-    void create(String name, Template template) {
+    Pod create(String name, Template template) {
         Pod.Volume volume =
                 volumes.computeIfAbsent(name, key -> new Pod.Volume(directory.resolve(key), new MemoryStore()));
         addresses++;
@@ -77,7 +84,7 @@ final class Kubelet implements AutoCloseable {
                 network.host(new PeerAddress("10.0." + addresses / 256 + "." + addresses % 256, 9_100), volume.store());
         Pod pod = new Pod(name, template, host, volume);
         for (Pod other : pods) {
-            if (!template.reaches(other.template)) {
+            if (!udpIsOpen && !template.reaches(other.template)) {
                 network.cut(host, other.host);
                 network.cut(other.host, host);
             }
@@ -88,6 +95,14 @@ final class Kubelet implements AutoCloseable {
         pods.add(pod);
         story.tell(
                 name + " is created with " + template + " at " + host.address().host());
+        return pod;
+    }
+
+    /** Lets packets pass between all pods, whatever their revision. */
+    void openUdp() {
+        story.tell("UDP is let through");
+        udpIsOpen = true;
+        network.heal();
     }
 
     void delete(Pod pod) {
@@ -151,7 +166,8 @@ final class Kubelet implements AutoCloseable {
         story.tell(pod + " starts");
         pod.startsAt = Pod.NEVER;
         pod.host.revive();
-        Instance instance = new Instance(pod, dns.new Client(), setup.database() ? database : null);
+        boolean usesDatabase = setup.database() || withDatabase.contains(pod.template.revision());
+        Instance instance = new Instance(pod, dns.new Client(), usesDatabase ? database : null);
         pod.instance = instance;
         instance.node.start();
         onStart.accept(instance);
@@ -215,7 +231,9 @@ final class Kubelet implements AutoCloseable {
     }
 
     private void probe(Pod pod, Instance instance) {
-        if (!pod.paused && instance.reasons().isEmpty()) {
+        if (!pod.hasProbe) {
+            setReady(pod, true);
+        } else if (!pod.paused && !unhealthy.contains(pod.template.revision()) && instance.reasons().isEmpty()) {
             pod.failedProbes = 0;
             setReady(pod, true);
             if (!instance.wasReady) {

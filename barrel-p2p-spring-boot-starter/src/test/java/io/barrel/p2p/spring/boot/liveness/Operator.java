@@ -26,13 +26,76 @@ final class Operator {
         this.random = random;
     }
 
-    /** The first rollout, and some requests. */
-    void install() {
-        recover(Duration.ZERO);
+    /** The first rollout, some requests, and what else belongs to the situation. */
+    void install(Situation situation) {
+        kubelet.dns.hasWildcard = situation == Situation.WILDCARD_RECORD;
+        kubelet.dns.prefix = situation == Situation.OTHER_SPELLING ? "::ffff:" : "";
+        for (int i = 0; situation == Situation.WORKERS && i < 2; i++) {
+            Pod worker = kubelet.create("worker-" + i, controller.template());
+            worker.hasProbe = false;
+            worker.orphaned = true;
+            worker.ready = true;
+        }
+        cluster.awaitRecovery(PER_REPLICA);
         for (int i = 0; i < 4; i++) {
             cluster.application.request();
             cluster.run(1);
         }
+        switch (situation) {
+            case ORDINARY, WILDCARD_RECORD, OTHER_SPELLING -> cluster.story.tell("the application is installed");
+            case WORKERS -> failedRollout(Defect.UDP_BLOCKED_TO_OLD_PODS);
+            case ALL_PODS_DIE -> allPodsDie();
+            case DATABASE_ADDED -> databaseAdded();
+            case OLD_PODS_RETURN -> oldPodsReturn();
+            case UDP_OPENED -> udpOpened();
+        }
+    }
+
+    private void allPodsDie() {
+        for (Pod pod : controller.pods()) {
+            kubelet.killMachine(pod);
+            kubelet.delete(pod);
+        }
+        cluster.awaitRecovery(PER_REPLICA);
+    }
+
+    private void databaseAdded() {
+        int old = controller.template().revision();
+        kubelet.crashing.add(old);
+        controller.pods().forEach(kubelet::kill);
+        controller.rollOut(Defect.NONE);
+        kubelet.withDatabase.add(controller.template().revision());
+        cluster.run(random.nextInt(40, 70));
+        // It then finds tables with which it has been reconciled itself.
+        kubelet.kill(any(kubelet.running()).pod);
+        cluster.run(random.nextInt(40, 70));
+        kubelet.crashing.remove(old);
+        recover(backoff());
+    }
+
+    private void oldPodsReturn() {
+        Template good = controller.template();
+        controller.rollOut(random.nextBoolean() ? Defect.UDP_BLOCKED : Defect.UDP_BLOCKED_TO_OLD_PODS);
+        kubelet.unhealthy.addAll(List.of(good.revision(), controller.template().revision()));
+        cluster.run(Instance.EMPTY_WAIT.toSeconds() + random.nextInt(60, 120));
+        kubelet.unhealthy.remove(good.revision());
+        cluster.run(kubelet.dns.staleMillis() / 1_000 + 15);
+        kubelet.unhealthy.clear();
+        cluster.run(random.nextInt(10, 60));
+        if (random.nextBoolean()) {
+            // A new pod that had kept its marker would now wait no longer than the old ones.
+            controller.pods().forEach(kubelet::kill);
+            cluster.run(150);
+        }
+        kubelet.openUdp();
+        recover(Duration.ZERO);
+    }
+
+    private void udpOpened() {
+        controller.rollOut(Defect.UDP_BLOCKED_TO_OLD_PODS);
+        cluster.run(random.nextInt(10, 120));
+        kubelet.openUdp();
+        recover(Duration.ZERO);
     }
 
     /** Plays an incident in a healthy cluster, and returns the time from its repair until all pods were ready. */
@@ -113,6 +176,12 @@ final class Operator {
                 && controller.pods().stream().noneMatch(pod -> pod.template.equals(good) && pod.ready)) {
             // While none serves, a pod with a volume may take over. The repair would then stop as the mistake did.
             controller.pods().stream().filter(pod -> pod.template.equals(bad)).forEach(kubelet::delete);
+        } else if (setup.database()
+                && !setup.statefulSet()
+                && controller.pods().stream().anyMatch(pod -> pod.template.equals(bad) && pod.ready)) {
+            // So may one with a database, which its ReplicaSet would create again.
+            cluster.story.tell("the operator scales to 0 and back");
+            controller.pods().forEach(kubelet::delete);
         }
         return recover(backoff);
     }
@@ -155,13 +224,13 @@ final class Operator {
 
     /**
      * An old pod for which new ones must wait. An empty pod waits also while the old one restarts. One with a volume
-     * has served before, and waits only for a pod that DNS has had time to list as ready.
+     * or a database has the data, and waits only for a pod that DNS has had time to list as ready.
      */
     private Optional<Pod> oldPodThatStops(Template good) {
         long listedSince = cluster.now() - kubelet.dns.staleMillis() - 15_000;
         return controller.pods().stream()
                 .filter(pod -> pod.template.equals(good))
-                .filter(pod -> !setup.statefulSet() || (pod.ready && pod.readySince <= listedSince))
+                .filter(pod -> !setup.isDurable() || (pod.ready && pod.readySince <= listedSince))
                 .findFirst();
     }
 

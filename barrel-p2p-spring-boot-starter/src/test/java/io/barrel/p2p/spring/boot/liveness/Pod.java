@@ -32,6 +32,7 @@ final class Pod {
     long stopsAt = NEVER;
 
     boolean paused;
+    boolean hasProbe = true;
 
     /** When its machine died. */
     long diedAt = NEVER;

@@ -32,14 +32,14 @@ record Seed(
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
     /** Plays a seed, and passes each line of its story to the listener as it happens. */
-    static Seed play(long seed, Consumer<String> listener) {
+    static Seed play(long seed, Situation situation, Consumer<String> listener) {
         try {
             Path directory = Files.createTempDirectory(
                     Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir")),
                     "barrel-p2p-liveness");
             SplittableRandom random = new SplittableRandom(seed);
-            try (Cluster cluster = new Cluster(Setup.draw(random), random.split(), directory, listener)) {
-                return play(cluster, random);
+            try (Cluster cluster = new Cluster(situation.adapt(Setup.draw(random)), random.split(), directory, listener)) {
+                return play(cluster, situation, random);
             } finally {
                 FileSystemUtils.deleteRecursively(directory);
             }
@@ -48,18 +48,18 @@ record Seed(
         }
     }
 
-    private static Seed play(Cluster cluster, SplittableRandom random) {
+    private static Seed play(Cluster cluster, Situation situation, SplittableRandom random) {
         Setup setup = cluster.setup;
         List<Incident> possible = Stream.of(Incident.values())
                 .filter(incident -> setup.database() || !incident.needsDatabase())
                 .toList();
         Operator operator = new Operator(cluster, random.split());
         Map<Incident, Duration> recoveries = new EnumMap<>(Incident.class);
-        String stage = "the first rollout";
+        String stage = situation.name();
         String failure = null;
         try {
-            operator.install();
-            for (int left = random.nextInt(4) == 0 ? 2 : 1; left > 0; left--) {
+            operator.install(situation);
+            for (int left = random.nextInt(4) == 0 ? 2 : 1; left > 0 && situation.allowsIncidents(); left--) {
                 Incident incident = possible.get(random.nextInt(possible.size()));
                 stage = incident.name();
                 recoveries.merge(incident, operator.play(incident), Seed::longer);

@@ -21,6 +21,10 @@ record Setup(boolean statefulSet, int replicas, int maxSurge, boolean database, 
                 random.nextBoolean() ? 30 : 5);
     }
 
+    Setup asDeployment(int surge, boolean withDatabase) {
+        return new Setup(false, replicas, surge, withDatabase, serverCache, jvmCache);
+    }
+
     /** Whether data outlives the pods. */
     boolean isDurable() {
         return statefulSet || database;

@@ -42,7 +42,7 @@ public final class NodeReadiness {
     /** The node as it was when the application first accepted traffic; null before that. */
     private volatile @Nullable NodeInfo whenStarted;
 
-    /** Whether the node has never been ready, and needs peers. An orchestrator stops its predecessor once it is. */
+    /** Whether the node is not ready yet, and needs peers. An orchestrator stops its predecessor once it is. */
     private volatile boolean isNewcomer;
 
     /** Whether the node has been {@link JoinStatus#UNVERIFIED}, after which it needs no peer. */
@@ -134,7 +134,9 @@ public final class NodeReadiness {
     /** Makes the transitions that are due, after each change of the application's state and every few seconds. */
     private synchronized void advance() {
         servesFromTables |= minimumPeers == 1 && node.joinStatus() == JoinStatus.UNVERIFIED;
-        if (minimumPeers > 0 && application.isAccepting() && obstacles().isEmpty()) {
+        if (node.bootstrap().filter(BootstrapMonitor::resumeWaitIfOvertaken).isPresent()) {
+            isNewcomer = true;
+        } else if (minimumPeers > 0 && application.isAccepting() && obstacles().isEmpty()) {
             node.bootstrap().ifPresent(BootstrapMonitor::onReady);
             isNewcomer = false;
         }
@@ -160,13 +162,17 @@ public final class NodeReadiness {
         }
         return reasons.stream()
                 .filter(reason -> reason.kind() == Kind.TOO_FEW_PEERS)
-                .map(
-                        reason -> ProblemCode.TOO_FEW_PEERS.warning(
-                                null,
-                                "Health is OUT_OF_SERVICE. " + reason.detail(),
-                                node.bootstrap().isPresent()
-                                        ? "Repair or undo the rollout. If no instance serves, the wait ends after barrel.p2p.health.bootstrap-timeout, or sooner if you delete the instances that cannot start."
-                                        : "Start more nodes, delete those that crash or whose machine is gone, check that UDP passes between the others, or lower that minimum. With a minimum of 1, a node is ready if DNS lists only its own address; barrel.p2p.health.ready-dns-name also ends the wait when no other instance serves."));
+                .map(reason -> ProblemCode.TOO_FEW_PEERS.warning(
+                        null, "Health is OUT_OF_SERVICE. " + reason.detail(), adviceOnPeers()));
+    }
+
+    /** To delete a crashing pod does not help, because its controller creates another one. */
+    private String adviceOnPeers() {
+        String repair = node.bootstrap().isPresent()
+                ? "Repair or undo the rollout."
+                : "Start more nodes, let UDP pass between them, or lower that minimum.";
+        return repair + " Delete pods whose machine is gone with --force. If the other pods cannot be repaired,"
+                + " scale to 0, and back when all have stopped; without volumes or a database, that loses their data.";
     }
 
     static void log(Logger logger, List<UnreadyReason> reasons) {
