@@ -95,12 +95,12 @@ class LivenessTests {
     }
 
     static Stream<Situation> situations() {
-        String chosen = System.getProperty("sim.situation");
-        return chosen == null ? Stream.of(Situation.values()) : Stream.of(chosen.split(",")).map(Situation::valueOf);
+        String chosen = System.getProperty("sim.situation", "");
+        return Stream.of(Situation.values()).filter(situation -> chosen.isEmpty() || chosen.contains(situation.name()));
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {6, 11, 116, 134, 169, 925, 3178, 5126, 5636})
+    @ValueSource(longs = {6, 11, 116, 134, 142, 169, 606, 925, 3178, 5126, 5636})
     void seedThatOnceFailedPasses(long seed) {
         assertThat(Seed.play(seed, Situation.ORDINARY, line -> {}).failure()).isNull();
     }

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Lets incidents happen, makes only an ordinary repair, and knows how long the recovery may take. */
 final class Operator {
@@ -176,14 +178,26 @@ final class Operator {
                 && controller.pods().stream().noneMatch(pod -> pod.template.equals(good) && pod.ready)) {
             // While none serves, a pod with a volume may take over. The repair would then stop as the mistake did.
             controller.pods().stream().filter(pod -> pod.template.equals(bad)).forEach(kubelet::delete);
-        } else if (setup.database()
-                && !setup.statefulSet()
-                && controller.pods().stream().anyMatch(pod -> pod.template.equals(bad) && pod.ready)) {
-            // So may one with a database, which its ReplicaSet would create again.
+        }
+        long repairedAt = cluster.now();
+        if (setup.database() && !setup.statefulSet()) {
+            scaleToZeroIfServing(bad, backoff);
+        }
+        return Duration.ofMillis(cluster.now() - repairedAt).plus(recover(backoff));
+    }
+
+    /** A defective pod with a database may take over, even after the repair. Its ReplicaSet would create it again. */
+    private void scaleToZeroIfServing(Template bad, Duration backoff) {
+        Supplier<Stream<Pod>> defective = () -> controller.pods().stream().filter(pod -> pod.template.equals(bad));
+        cluster.await(
+                PER_REPLICA.plus(backoff),
+                () -> defective.get().anyMatch(pod -> pod.ready)
+                        ? Optional.empty()
+                        : defective.get().findFirst().map(pod -> pod + " is not replaced"));
+        if (defective.get().findAny().isPresent()) {
             cluster.story.tell("the operator scales to 0 and back");
             controller.pods().forEach(kubelet::delete);
         }
-        return recover(backoff);
     }
 
     private Duration failingDns() {
