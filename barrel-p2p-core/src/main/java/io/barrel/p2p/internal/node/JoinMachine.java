@@ -139,6 +139,8 @@ final class JoinMachine {
             return JoinStatus.AWAITING_OWNER;
         }
         boolean awaitsListedNode = state == RegistryState.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
-        return awaitsListedNode || (now < searchEndsAt && !contactsRefuse) ? JoinStatus.SEARCHING : JoinStatus.UNOPPOSED;
+        return awaitsListedNode || (now < searchEndsAt && !contactsRefuse)
+                ? JoinStatus.SEARCHING
+                : JoinStatus.UNOPPOSED;
     }
 }

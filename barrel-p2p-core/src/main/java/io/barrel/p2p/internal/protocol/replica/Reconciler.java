@@ -238,7 +238,8 @@ final class Reconciler {
             retry(now);
         } else if (current.checkpoint == null) {
             SharedStoreOutput.Repair last = current.reconciliation().finish(lineages, random);
-            withholdsCheckpoint = owner.isProvisional() && current.reconciliation().lastCheckpoint() == null;
+            withholdsCheckpoint =
+                    owner.isProvisional() && current.reconciliation().lastCheckpoint() == null;
             current.checkpoint = current.reconciliation().checkpoint(last, withholdsCheckpoint);
             request(last);
         } else {

@@ -86,7 +86,8 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
 
     /** Whether the node may be ready at once, because no instance can have data that it lacks. */
     boolean needsNoWait(Node node) {
-        boolean hasJoinedAll = node.hasPeer() && listing.listsSelf() && listing.unreached().isEmpty();
+        boolean hasJoinedAll =
+                node.hasPeer() && listing.listsSelf() && listing.unreached().isEmpty();
         if (node.hasPeer() && node.hasServedCopy()) {
             return true;
         } else if (listing.isIdle()) {

@@ -103,7 +103,8 @@ public final class BootstrapMonitor {
     public synchronized void onReady() {
         if (stage.get() == Stage.WAITING) {
             Bootstrap.Node node = node();
-            boolean givesUp = !bootstrap.needsNoWait(node) && bootstrap.listing().isIdle();
+            boolean givesUp =
+                    !bootstrap.needsNoWait(node) && bootstrap.listing().isIdle();
             if (givesUp) {
                 log.atWarn().log("No other instance serves, so this node starts the cluster. {}", bootstrap.loss());
             }

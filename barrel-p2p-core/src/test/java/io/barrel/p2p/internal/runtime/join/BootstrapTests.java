@@ -27,8 +27,7 @@ class BootstrapTests {
         assertThat(bootstrap.obstacle(SERVED).orElseThrow()).contains("10.0.0.1 serve");
         assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.NEIGHBOURS_COPIES, Fact.STORED_COPY)))
                 .isPresent();
-        assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.SERVED_COPY)))
-                .isEmpty();
+        assertThat(bootstrap.obstacle(node(Fact.PEER, Fact.SERVED_COPY))).isEmpty();
     }
 
     @Test
@@ -67,12 +66,8 @@ class BootstrapTests {
     void refusalHoldsOnlyAnEmptyNode() {
         list(CRASHING, 3_600);
 
-        assertThat(bootstrap
-                        .obstacle(node(Fact.REFUSED))
-                        .orElseThrow())
-                .contains("same cookie");
-        assertThat(bootstrap.outlastsRefusals(node(Fact.SERVED, Fact.REFUSED)))
-                .isTrue();
+        assertThat(bootstrap.obstacle(node(Fact.REFUSED)).orElseThrow()).contains("same cookie");
+        assertThat(bootstrap.outlastsRefusals(node(Fact.SERVED, Fact.REFUSED))).isTrue();
     }
 
     @Test

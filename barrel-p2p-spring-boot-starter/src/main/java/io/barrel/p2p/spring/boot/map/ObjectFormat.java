@@ -101,7 +101,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
                             + " PayloadWriter writes for a String, or use a map of String");
         }
         if (check != null) {
-            return check.isSound(object, type) ? Optional.empty() : check.refusalOfEntry(object, bytes, type);
+            return check.refusalOfEntry(object, bytes, type);
         }
         convert(bytes);
         return Optional.empty();

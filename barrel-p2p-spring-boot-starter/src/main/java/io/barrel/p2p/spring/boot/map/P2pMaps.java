@@ -28,7 +28,8 @@ import org.springframework.core.ParameterizedTypeReference;
  * default, and the node reports the problem {@code payload_not_serializable}.
  * A {@code ZonedDateTime} or {@code OffsetDateTime} keeps its instant, in the mapper's time zone. A map of
  * {@code Object} returns JSON's own types: a small {@code Long} as an {@code Integer}, an enum as a {@code String}, a
- * record as a {@code Map}. A value with state that is serialized as an empty object is refused.
+ * record as a {@code Map}. A value is refused if its type cannot read it, or if it loses state and is written as
+ * <code>{}</code> because its class has no JSON property.
  *
  * <p><b>Keys</b> of type {@code Object} store text unchanged, so {@code "1"} and {@code 1} are one key.
  *

@@ -233,7 +233,9 @@ final class Kubelet implements AutoCloseable {
     private void probe(Pod pod, Instance instance) {
         if (!pod.hasProbe) {
             setReady(pod, true);
-        } else if (!pod.paused && !unhealthy.contains(pod.template.revision()) && instance.reasons().isEmpty()) {
+        } else if (!pod.paused
+                && !unhealthy.contains(pod.template.revision())
+                && instance.reasons().isEmpty()) {
             pod.failedProbes = 0;
             setReady(pod, true);
             if (!instance.wasReady) {

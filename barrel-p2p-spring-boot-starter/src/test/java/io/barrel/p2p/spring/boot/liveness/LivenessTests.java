@@ -57,7 +57,8 @@ class LivenessTests {
         Long single = Long.getLong("sim.seed");
         if (single != null) {
             restoreLog();
-            assertThat(Seed.play(single, situation, System.out::println).failure()).isNull();
+            assertThat(Seed.play(single, situation, System.out::println).failure())
+                    .isNull();
             return;
         }
         long from = Long.getLong("sim.from", 0);
@@ -83,10 +84,10 @@ class LivenessTests {
             }
             if (played % REPORT_EVERY == 0 || played == count) {
                 long millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begun) / 1_000_000;
-                System.out.println(
-                        situation + ": " + played + " seeds from " + from + ", " + failures.size() + " failed, " + millis / played
-                                + " ms of processor time each, " + acknowledged + " changes acknowledged, " + givenUp
-                                + " of them given up\n  repaired: " + repaired + "\n  slowest: " + slowest);
+                System.out.println(situation + ": " + played + " seeds from " + from + ", " + failures.size()
+                        + " failed, " + millis / played
+                        + " ms of processor time each, " + acknowledged + " changes acknowledged, " + givenUp
+                        + " of them given up\n  repaired: " + repaired + "\n  slowest: " + slowest);
             }
         }
 
@@ -108,7 +109,8 @@ class LivenessTests {
     @Test
     void seedTellsTheSameStoryEachTime() {
         for (long seed = 0; seed < 5; seed++) {
-            assertThat(Seed.play(seed, Situation.ORDINARY, line -> {})).isEqualTo(Seed.play(seed, Situation.ORDINARY, line -> {}));
+            assertThat(Seed.play(seed, Situation.ORDINARY, line -> {}))
+                    .isEqualTo(Seed.play(seed, Situation.ORDINARY, line -> {}));
         }
     }
 }

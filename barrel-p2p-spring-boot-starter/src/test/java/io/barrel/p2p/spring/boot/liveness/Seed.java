@@ -38,7 +38,8 @@ record Seed(
                     Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir")),
                     "barrel-p2p-liveness");
             SplittableRandom random = new SplittableRandom(seed);
-            try (Cluster cluster = new Cluster(situation.adapt(Setup.draw(random)), random.split(), directory, listener)) {
+            try (Cluster cluster =
+                    new Cluster(situation.adapt(Setup.draw(random)), random.split(), directory, listener)) {
                 return play(cluster, situation, random);
             } finally {
                 FileSystemUtils.deleteRecursively(directory);

@@ -179,7 +179,8 @@ public final class ReadinessGate implements DisposableBean {
             }
             if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
                 sinceError = Duration.ZERO;
-                joinLog.atError().log("The application does not become ready: {}", ReadinessSnapshot.refusal(status, info));
+                joinLog.atError()
+                        .log("The application does not become ready: {}", ReadinessSnapshot.refusal(status, info));
             }
             sinceError = sinceError.plus(STEP);
             LockSupport.parkNanos(STEP.toNanos());

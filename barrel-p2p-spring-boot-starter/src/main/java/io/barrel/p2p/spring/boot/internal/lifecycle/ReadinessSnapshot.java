@@ -76,8 +76,9 @@ record ReadinessSnapshot(
                     sync.problem().orElse("Waiting for the cluster's maps, reminders and jobs." + progress));
         }
         // A node that has served without a cluster stays in service when its first peer arrives.
-        boolean hasServed =
-                whenStarted != null && !whenStarted.catchingUp() && whenStarted.startedAt().equals(info.startedAt());
+        boolean hasServed = whenStarted != null
+                && !whenStarted.catchingUp()
+                && whenStarted.startedAt().equals(info.startedAt());
         if (info.catchingUp() && !hasServed) {
             found.put(Kind.CATCHING_UP, "Waiting for the cluster's members and services.");
         }

@@ -29,6 +29,7 @@ import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 import tools.jackson.databind.util.ClassUtil;
@@ -48,9 +49,11 @@ final class JsonShape {
      */
     record StateField(Class<?> owner, Field field, BeanProperty property, boolean transferred) {
 
+        /** Its value, or the default that a getter has given to Jackson in place of null. */
         @Nullable
         Object of(Object object) {
-            return ReflectionUtils.getField(field, object);
+            Object value = ReflectionUtils.getField(field, object);
+            return value == null && transferred ? property.getMember().getValue(object) : value;
         }
 
         /** Whether an annotation of this field leaves out a property of its value. */
@@ -104,7 +107,10 @@ final class JsonShape {
             uniform = raw.isRecord()
                     ? !opaque
                             && written.keySet().equals(fields.keySet())
-                            && written.values().stream().allMatch(JsonShape::isStandard)
+                            && written.values().stream()
+                                    .allMatch(each -> isStandard(each)
+                                            && each instanceof BeanPropertyWriter writer
+                                            && !writer.willSuppressNulls())
                     : BeanUtils.isSimpleValueType(raw) || type.hasContentType();
         } catch (RuntimeException | LinkageError e) {
             PayloadCheck.logger.debug("The type {} is not checked completely", type, e);

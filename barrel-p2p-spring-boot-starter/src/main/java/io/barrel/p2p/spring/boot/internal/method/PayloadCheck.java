@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -119,7 +120,7 @@ public final class PayloadCheck {
                 ? PayloadComparison.elements(part, PEEK).stream()
                 : shape(part.getClass()).fields.values().stream()
                         .filter(StateField::transferred)
-                        .map(field -> field.of(part));
+                        .map(state -> ReflectionUtils.getField(state.field(), part));
         return seen.add(part.getClass()) || children.anyMatch(child -> hasNewClass(child, depth - 1));
     }
 
@@ -130,10 +131,10 @@ public final class PayloadCheck {
     public Optional<String> refusalOfReminder(Object payload, ByteBuffer json, Type type) {
         awaitClockTick(payload);
         return compare(payload, type, isVerbatim(payload) ? payload : read(json, type))
-                .filter(loss -> isEmptyObject(json));
+                .filter(loss -> isWrittenEmpty(payload, json));
     }
 
-    /** As {@link #refusalOfReminder}, but also refuses a value that the type cannot read. */
+    /** As {@link #refusalOfReminder}, but also refuses a value that the type cannot read. Each value is read. */
     public Optional<String> refusalOfEntry(Object value, ByteBuffer json, Type type) {
         awaitClockTick(value);
         try {
@@ -144,7 +145,7 @@ public final class PayloadCheck {
             Optional<String> loss = compare(value, type, copy);
             // The ordinary read leaves out unknown subtypes, which are meant to come from another release.
             loss.ifPresent(any -> converter.convertStrictly(json, type));
-            return loss.filter(any -> isEmptyObject(json));
+            return loss.filter(any -> isWrittenEmpty(value, json));
         } catch (JacksonException e) {
             return Optional.of(JsonFailures.explain(e).orElse(JsonFailures.notAnEntry(value.getClass(), type)));
         }
@@ -162,15 +163,17 @@ public final class PayloadCheck {
         return payload instanceof String || payload instanceof byte[] || payload instanceof ByteBuffer;
     }
 
-    private static boolean isEmptyObject(ByteBuffer json) {
-        return EMPTY_OBJECT
-                .matcher(StandardCharsets.UTF_8.decode(json.duplicate()))
-                .matches();
+    /** A class with properties does not count, even if {@code @JsonInclude} leaves out all those of one object. */
+    private boolean isWrittenEmpty(Object value, ByteBuffer json) {
+        return shape(value.getClass()).writtenEmpty
+                && EMPTY_OBJECT
+                        .matcher(StandardCharsets.UTF_8.decode(json.duplicate()))
+                        .matches();
     }
 
     /** Reports all differences, and returns the first report. */
     private Optional<String> compare(Object payload, Type type, @Nullable Object copy) {
-        if (isVerbatim(payload)) {
+        if (isVerbatim(payload) || isSound(payload, type)) {
             return Optional.empty();
         }
         return attempt(
@@ -204,9 +207,12 @@ public final class PayloadCheck {
         return attempt(() -> Objects.requireNonNull(converter.convert(converter.write(part, type), type)), UNTYPED);
     }
 
-    /** Without quotes, so that a number is equal to the key of a map that it has become. */
+    /** Normalized and without quotes, so that a number is equal to the key of a map that it has become. */
     String json(Object value) {
-        return mapper.writeValueAsString(value).replace("\"", "");
+        return JsonMapper.shared()
+                .readTree(mapper.writeValueAsString(value))
+                .toString()
+                .replace("\"", "");
     }
 
     JsonShape shape(Type type) {

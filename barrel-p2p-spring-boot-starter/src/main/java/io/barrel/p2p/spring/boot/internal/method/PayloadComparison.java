@@ -12,13 +12,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
@@ -36,10 +39,14 @@ final class PayloadComparison {
     /** After so many wrong pairs, the rest of a set or map is skipped. */
     private static final int MAX_MISMATCHES = 1_000;
 
+    /** The packages whose collections load nothing. Any other may be a lazy relation. */
+    private static final Pattern EAGER = Pattern.compile("(java|kotlin|com.google.common|org.springframework.util)\\.");
+
     private final PayloadCheck check;
 
-    /** The pairs that are equal or being compared. This ends cycles. */
-    private final IdentityHashMap<Object, Object> paired = new IdentityHashMap<>();
+    /** The differences of each object from each copy; none while they are being compared, which ends cycles. */
+    private final IdentityHashMap<Object, IdentityHashMap<Object, List<@Nullable StateField>>> known =
+            new IdentityHashMap<>();
 
     private int values;
 
@@ -66,13 +73,13 @@ final class PayloadComparison {
         boolean equal;
         if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH) {
             equal = true;
-        } else if (mayBeLazy(sent) && (mayBeLazy(read) ? !transferred : ObjectUtils.isEmpty(read))) {
+        } else if (mayBeLazy(sent) && (mayBeLazy(read) ? !transferred : isEmpty(read))) {
             // Nothing shows that Jackson has loaded it, so it stays closed.
             equal = transferred;
             complete = false;
         } else if (sent == null || read == null) {
             // An empty value has nothing to lose, and @JsonInclude may leave it out.
-            equal = read == UNTYPED || (ObjectUtils.isEmpty(sent) && ObjectUtils.isEmpty(read));
+            equal = read == UNTYPED || (transferred && isEmpty(sent) && isEmpty(read));
             complete = false;
         } else if (isContainer(sent) && (isContainer(read) || read == UNTYPED)) {
             return compareElements(sent, read, field, depth + 1);
@@ -80,7 +87,11 @@ final class PayloadComparison {
             // A receiver may declare a class for what was sent as a map.
             equal = read == UNTYPED || (transferred && !check.shape(read.getClass()).opaque) || isSameValue(sent, read);
         } else if (transferred || read instanceof Map || read.getClass().isInstance(sent)) {
-            return paired.put(sent, read) == read ? List.of() : compareFields(sent, read, field, depth + 1);
+            var byCopy = known.computeIfAbsent(sent, any -> new IdentityHashMap<>(1));
+            if (byCopy.putIfAbsent(read, List.of()) == null) {
+                byCopy.put(read, compareFields(sent, read, field, depth + 1));
+            }
+            return byCopy.getOrDefault(read, List.of());
         } else {
             equal = false;
         }
@@ -95,17 +106,14 @@ final class PayloadComparison {
             StateField other = readFields.get(name);
             // A class of the receiver's own may lack fields on purpose. A base class loses them.
             boolean counts = read == UNTYPED
-                    ? !field.transferred()
+                    ? check.shape(sent.getClass()).writtenEmpty
                     : other != null || read.getClass().isInstance(sent);
             if (counts && (parent == null || !parent.ignores(name))) {
                 StateField named = parent == null || parent.transferred() ? field : parent;
                 differences.addAll(compare(field.of(sent), other == null ? null : other.of(read), named, depth));
             }
         });
-        if (!differences.isEmpty()) {
-            paired.remove(sent);
-        }
-        return differences;
+        return differences.size() < 2 ? differences : new ArrayList<>(new LinkedHashSet<>(differences));
     }
 
     /** In a set or map, an element is compared with the copy that differs least from it. */
@@ -154,7 +162,7 @@ final class PayloadComparison {
             return Instant.from((Temporal) value).toString();
         }
         return (value instanceof Calendar calendar ? calendar.getTime() : value) instanceof Date date
-                ? Long.toString(date.getTime())
+                ? date.getTime() + " " + date
                 : value.toString().replace("@" + ObjectUtils.getIdentityHexString(value), "");
     }
 
@@ -163,12 +171,17 @@ final class PayloadComparison {
         return content instanceof AtomicReference<?> reference ? reference.get() : content;
     }
 
+    private static boolean isEmpty(@Nullable Object value) {
+        return value instanceof NullNode || (!mayBeLazy(value) && ObjectUtils.isEmpty(value));
+    }
+
     static boolean isContainer(Object value) {
         return value instanceof Collection || value instanceof Map || value instanceof Object[];
     }
 
     static boolean mayBeLazy(@Nullable Object value) {
-        return (value instanceof Collection || value instanceof Map) && !ClassUtil.isJDKClass(value.getClass());
+        return (value instanceof Collection || value instanceof Map)
+                && !EAGER.matcher(value.getClass().getName()).lookingAt();
     }
 
     /** A copy of the first elements of a container. Those of a map are the pairs of a key and a value. */

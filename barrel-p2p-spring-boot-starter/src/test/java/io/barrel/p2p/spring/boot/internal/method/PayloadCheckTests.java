@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -57,6 +58,7 @@ import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.LinkedMultiValueMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonDeserialize;
@@ -399,6 +401,29 @@ class PayloadCheckTests {
         public String note = SECRET;
     }
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Basket(List<String> items) {
+        Basket {
+            items = List.copyOf(items);
+        }
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    static class Filter {
+        public String name;
+        private final long at = System.nanoTime();
+    }
+
+    static class Defaulted {
+        private String title;
+        public JsonNode details;
+        private final LinkedMultiValueMap<String, String> index = new LinkedMultiValueMap<>();
+
+        public String getTitle() {
+            return title == null ? "untitled" : title;
+        }
+    }
+
     record Holder(Hidden content) {}
 
     record Shallow(@JsonIgnoreProperties("cents") Hidden content) {}
@@ -452,6 +477,7 @@ class PayloadCheckTests {
     static class Entity {
         public String id = "a";
         private final Relation lines = new Relation();
+        private List<String> view;
     }
 
     record Simple(String id, String note, Instant at, List<Above> limits) {
@@ -516,6 +542,7 @@ class PayloadCheckTests {
                 arguments(new History(List.of(new Paid(1), new Sent(fluent()))), "$Fluent"),
                 arguments(new Partial(SECRET), "$Partial loses the value of its field note"),
                 arguments(new Flag(SECRET, true), "its field isOn"),
+                arguments(new Filter(), "its field at"),
                 arguments(new FinalField(SECRET), "its field id"),
                 arguments(new Holder(new Wider()), "$Wider loses the value of its field note"),
                 arguments(new Rounded(LocalTime.of(1, 2, 3)), "its field at"),
@@ -576,6 +603,7 @@ class PayloadCheckTests {
                         Map.of(TimeUnit.DAYS, new byte[1]))),
                 new Many(IntStream.range(0, 5_000).mapToObj(Above::new).collect(Collectors.toUnmodifiableSet())),
                 new Ring().closed(),
+                new Defaulted(),
                 new Built("a"),
                 new Extensible().set("a", 1),
                 new Refined(List.of(new Above(1))),
@@ -636,6 +664,7 @@ class PayloadCheckTests {
     @Test
     void lazyRelationIsNamedButNotLoaded() {
         Entity entity = new Entity();
+        entity.view = Collections.unmodifiableList(entity.lines);
 
         send(entity);
         store(entity);
@@ -659,6 +688,20 @@ class PayloadCheckTests {
                                 .isEqualTo(time);
                     }
                 });
+    }
+
+    @Test
+    void valueThatCannotBeReadIsRefusedAlsoAfterOneThatCould() {
+        Basket full = new Basket(List.of("tea"));
+        Basket empty = new Basket(List.of());
+        PayloadCheck check = converter.check();
+
+        assertThat(check.refusalOfEntry(full, converter.write(full, Basket.class), Basket.class))
+                .isEmpty();
+
+        assertThat(check.isSound(empty, Basket.class)).isFalse();
+        assertThat(check.refusalOfEntry(empty, converter.write(empty, Basket.class), Basket.class))
+                .isPresent();
     }
 
     @Test
@@ -712,7 +755,8 @@ class PayloadCheckTests {
 
     @Test
     void laterMessagesAreSampled() {
-        Collections.nCopies(1_000, List.of(new Counted())).forEach(this::send);
+        Counted counted = new Counted();
+        Collections.nCopies(1_000, List.of(counted)).forEach(this::send);
         Collections.nCopies(1_000, hidden(0)).forEach(this::send);
         assertThat(Counted.calls).hasValueBetween(1_000, 1_050);
         assertThat(problems.snapshot()).isEmpty();
