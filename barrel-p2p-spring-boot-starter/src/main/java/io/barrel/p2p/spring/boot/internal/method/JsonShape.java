@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -28,6 +29,7 @@ import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -130,7 +132,7 @@ final class JsonShape {
             // Compilers and proxies add fields with a dollar sign.
             if (property != null
                     && field != null
-                    && !isReadOnly(property)
+                    && !isLeftOut(property, description.findMethod(field.getName(), null))
                     && !field.getName().contains("$")
                     && field.trySetAccessible()) {
                 fields.put(name, new StateField(raw, field, property, transferred.test(name)));
@@ -170,9 +172,11 @@ final class JsonShape {
         return properties;
     }
 
-    private static boolean isReadOnly(BeanProperty property) {
+    /** Jackson does not connect a field {@code isNew} with the annotations of its accessor {@code isNew()}. */
+    private static boolean isLeftOut(BeanProperty property, @Nullable AnnotatedMethod accessor) {
         JsonProperty annotation = property.getAnnotation(JsonProperty.class);
-        return annotation != null && annotation.access() == JsonProperty.Access.READ_ONLY;
+        return (annotation != null && annotation.access() == JsonProperty.Access.READ_ONLY)
+                || (accessor != null && accessor.hasAnnotation(JsonIgnore.class));
     }
 
     /** Whether no annotation of a property changes how its value is written or read. */

@@ -236,6 +236,13 @@ class PayloadCheckTests {
 
         @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
         private String password = SECRET;
+
+        private boolean isNew;
+
+        @JsonIgnore
+        public boolean isNew() {
+            return isNew;
+        }
     }
 
     public static class Derived {
