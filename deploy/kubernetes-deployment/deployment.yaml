@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/name: barrel-p2p
 spec:
   replicas: 3
-  # An old pod stops only when a new one is ready, and so has the maps and reminders.
+  # A ready pod stops only when a new one is ready, and so has the maps and reminders. An unready pod has no such protection.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -22,6 +22,8 @@ spec:
         # For the headless services. Not in the selector above, which cannot be changed once the workload exists.
         barrel-p2p.example.org/node: "true"
       annotations:
+        p2p-peers-service: barrel-p2p-peers
+        p2p-ready-service: barrel-p2p-ready
         prometheus.io/scrape: "true"
         prometheus.io/path: /actuator/prometheus
         prometheus.io/port: "8080"
@@ -51,23 +53,17 @@ spec:
         - name: node
           image: barrel-p2p-sample
           env:
-            - name: POD_NAME
+            - name: BARREL_P2P_CLUSTERNAME
+              value: kubernetes
+            - name: BARREL_P2P_DISCOVERY_DNS_NAMES
               valueFrom:
                 fieldRef:
-                  fieldPath: metadata.name
-            # Each pod is a new node, with a new name and a new key.
-            - name: BARREL_P2P_NODENAME
-              value: $(POD_NAME)@barrel-p2p
+                  fieldPath: metadata.annotations['p2p-peers-service']
+            # The node looks for this address in the answers of DNS.
             - name: BARREL_P2P_ADVERTISEADDRESS
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: BARREL_P2P_CLUSTERNAME
-              value: kubernetes
-            - name: BARREL_P2P_DISCOVERY_BACKENDS
-              value: dns
-            - name: BARREL_P2P_DISCOVERY_DNS_NAMES
-              value: barrel-p2p-peers:9100
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,p2p
             # A new pod is not ready until it has joined, so an update stops at one that cannot.
@@ -76,7 +72,9 @@ spec:
             # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
             # like a service without ready pods, and can lose data.
             - name: BARREL_P2P_HEALTH_READYDNSNAME
-              value: barrel-p2p-ready
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['p2p-ready-service']
             # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
             # network partition, both sides then accept writes.
             - name: BARREL_P2P_HEALTH_ISOLATED

@@ -7,9 +7,10 @@ labels:
       app.kubernetes.io/part-of: barrel-p2p
     includeSelectors: false
 
-# The services, the disruption budget, the network policy and the cookie are those of the StatefulSet.
+# The other services, the disruption budget, the network policy and the cookie are those of the StatefulSet.
 resources:
   - ../kubernetes
+  - ready.yaml
   - deployment.yaml
 
 patches:
@@ -19,6 +20,16 @@ patches:
       kind: StatefulSet
       metadata:
         name: barrel-p2p
+  # A pod without the starter is as silent as one behind blocked UDP, and the first pod with it would wait for it forever.
+  # Running pods that have the starter must carry this label before you apply this file: see docs/upgrading.md.
+  - patch: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: barrel-p2p-peers
+      spec:
+        selector:
+          barrel-p2p.example.org/node: "true"
 
 images:
   - name: barrel-p2p-sample

@@ -1,4 +1,4 @@
-# kubectl apply -k deploy/kubernetes -n NAMESPACE. See docs/how-to/kubernetes.md.
+# kubectl apply -k deploy/kubernetes -n NAMESPACE. See docs/how-to/kubernetes.md#with-volumes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 
@@ -9,11 +9,13 @@ labels:
 
 resources:
   - peers.yaml
-  - ready.yaml
   - web.yaml
   - statefulset.yaml
   - disruptionbudget.yaml
   - networkpolicy.yaml
+
+configurations:
+  - references.yaml
 
 # Create this file yourself: the cookie does not belong in a repository. The generated name changes with its content, so a new
 # cookie restarts all pods.

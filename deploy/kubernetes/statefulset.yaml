@@ -16,9 +16,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: barrel-p2p
-        # For the headless services. Not in the selector above, which cannot be changed once the workload exists.
-        barrel-p2p.example.org/node: "true"
       annotations:
+        p2p-peers-service: barrel-p2p-peers
         prometheus.io/scrape: "true"
         prometheus.io/path: /actuator/prometheus
         prometheus.io/port: "8080"
@@ -51,36 +50,13 @@ spec:
         - name: node
           image: barrel-p2p-sample
           env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            # The pod keeps its name and its volume, so the node keeps its name and its key. Only the address changes.
-            - name: BARREL_P2P_NODENAME
-              value: $(POD_NAME)@barrel-p2p
-            - name: BARREL_P2P_ADVERTISEADDRESS
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
+            # Set no node name. The node keeps a generated one on its volume, so a pod with a new volume joins as a new node.
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
-            - name: BARREL_P2P_DISCOVERY_BACKENDS
-              value: dns
             - name: BARREL_P2P_DISCOVERY_DNS_NAMES
-              value: barrel-p2p-peers:9100
-            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
-              value: readinessState,p2p
-            # A new pod is not ready until it has joined, so an update stops at one that cannot.
-            - name: BARREL_P2P_HEALTH_MINIMUMPEERS
-              value: "1"
-            # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
-            # like a service without ready pods, and can lose data.
-            - name: BARREL_P2P_HEALTH_READYDNSNAME
-              value: barrel-p2p-ready
-            # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
-            # network partition, both sides then accept writes.
-            - name: BARREL_P2P_HEALTH_ISOLATED
-              value: up
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['p2p-peers-service']
           envFrom:
             - secretRef:
                 name: barrel-p2p-cookie
@@ -96,7 +72,6 @@ spec:
               port: http
             periodSeconds: 2
             failureThreshold: 60
-          # Without p2p: a restart does not repair a network partition.
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness
@@ -134,7 +109,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
-  # The node's keys, its certificate and the keys it has pinned.
+  # The node's name and keys, and its copy of the maps, reminders and jobs.
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -129,6 +129,7 @@ class DeployToolsIT {
         Command.assumeInstalled("kubectl");
         FileSystemUtils.copyRecursively(DeployFiles.DEPLOY, directory);
         Files.writeString(directory.resolve("kubernetes/cookie.env"), COOKIE + "=a-secret\n");
+        Files.writeString(directory.resolve("kubernetes-database/cookie.env"), COOKIE + "=a-secret\n");
 
         String name = workload.directory().getFileName().toString();
         String output =
@@ -147,7 +148,7 @@ class DeployToolsIT {
                 .findFirst()
                 .orElseThrow()
                 .at("/spec/template/spec/containers/0");
-        assertThat(container.path("image").asString()).isEqualTo("registry.example.org/barrel-p2p-sample:v1");
+        assertThat(container.path("image").asString()).matches("registry.example.org/.+:v1");
         assertThat(rendered)
                 .filteredOn(object -> object.at("/metadata/name")
                         .asString()
@@ -155,6 +156,18 @@ class DeployToolsIT {
                 .singleElement()
                 .satisfies(secret ->
                         assertThat(secret.path("data").propertyNames()).containsExactly(COOKIE));
+    }
+
+    @Test
+    void namesOfTheServicesFollowAPrefix() throws IOException {
+        Command.assumeInstalled("kubectl");
+        FileSystemUtils.copyRecursively(DeployFiles.DEPLOY, directory);
+        Files.writeString(directory.resolve("kubernetes/cookie.env"), COOKIE + "=a-secret\n");
+        Files.writeString(
+                directory.resolve("kustomization.yaml"), "{namePrefix: prod-, resources: [kubernetes-deployment]}");
+
+        assertThat(Command.of("kubectl", "kustomize").directory(directory).succeed())
+                .contains("p2p-peers-service: prod-barrel-p2p-peers", "p2p-ready-service: prod-barrel-p2p-ready");
     }
 
     /** How compose is called here; skips the test where there is none that knows files without a version. */

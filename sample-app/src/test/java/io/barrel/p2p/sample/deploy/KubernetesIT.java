@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.barrel.testsupport.Command;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,18 +27,19 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pods of the StatefulSet as processes: they find each other by the name of the headless service, and the probes tell
+ * Pods of the Deployment as processes: they find each other by the name of the headless service, and the probes tell
  * those that have joined from those that have not.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a loopback address of its own")
 @Tag("pre-release")
 class KubernetesIT {
 
+    private static final String PEERS = "barrel-p2p-peers";
+
     @TempDir
     private Path directory;
 
-    private final KubernetesManifests manifests = new KubernetesManifests(Workload.STATEFUL_SET);
-    private final StatefulSet nodes = manifests.one(StatefulSet.class);
+    private final KubernetesManifests manifests = new KubernetesManifests(Workload.DEPLOYMENT);
     private String test = "";
     private final List<Container> pods = new ArrayList<>();
 
@@ -60,15 +60,14 @@ class KubernetesIT {
     void podIsReadyOnceItHasAPeerAndStaysSoWhateverHappensToThat() throws IOException, InterruptedException {
         Image image = Image.build(Files.createDirectory(directory.resolve("image")));
         List<String> names = List.of(name(0), name(1));
-        List<Host> hosts =
-                Host.make(directory.resolve("hosts"), names, nodes.getSpec().getServiceName());
+        List<Host> hosts = Host.make(directory.resolve("hosts"), names, PEERS);
 
         Container first = start(image, names.get(0), hosts.get(0));
         awaitProbes(first, 200, 200, 503);
 
         Container second = start(image, names.get(1), hosts.get(1));
-        awaitPeer(first, names.get(1));
-        awaitPeer(second, names.get(0));
+        awaitPeer(first, second);
+        awaitPeer(second, first);
         for (Container pod : pods) {
             awaitProbes(pod, 200, 200, 200);
             assertThat(components(pod, "liveness")).doesNotContain("p2p");
@@ -102,22 +101,21 @@ class KubernetesIT {
     @Test
     void firstPodWithTheStarterBecomesReadyAndIsReplaced() throws IOException, InterruptedException {
         Image image = Image.withClassArchive(Files.createDirectory(directory.resolve("image")));
-        String service = nodes.getSpec().getServiceName();
         Path dns = directory.resolve("hosts");
 
         Container first =
-                start(image, name(0), Host.make(dns, List.of(name(0)), service).get(0));
+                start(image, name(0), Host.make(dns, List.of(name(0)), PEERS).get(0));
         awaitProbes(first, 200, 200, 200);
 
         Container next = start(
                 image,
                 name(1),
-                Host.make(dns, List.of(name(0), name(1)), service).get(1));
+                Host.make(dns, List.of(name(0), name(1)), PEERS).get(1));
         await().atMost(PROCESS_TIMEOUT).until(() -> {
             assertThat(probes(first)).containsExactly(200, 200, 200);
             return probes(next).equals(List.of(200, 200, 200));
         });
-        awaitPeer(next, name(0));
+        awaitPeer(next, first);
         assertThat(first.warnings()).isEmpty();
 
         first.stop(Duration.ofSeconds(manifests.pod().getTerminationGracePeriodSeconds()));
@@ -129,8 +127,7 @@ class KubernetesIT {
     void newCookieReachesEveryPodAndNothingIsLost() throws IOException, InterruptedException {
         Image image = Image.withClassArchive(Files.createDirectory(directory.resolve("image")));
         List<String> names = List.of(name(0), name(1), name(2));
-        List<Host> hosts =
-                Host.make(directory.resolve("hosts"), names, nodes.getSpec().getServiceName());
+        List<Host> hosts = Host.make(directory.resolve("hosts"), names, PEERS);
         List<String> commands = commandsOfThePage();
         Files.createDirectories(directory.resolve("deploy/kubernetes"));
         run(commands.get(0));
@@ -196,7 +193,7 @@ class KubernetesIT {
         return DeployFiles.text(DeployFiles.PROJECT.resolve("docs").resolve("how-to/kubernetes.md"))
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.startsWith("$ ") && !line.startsWith("$ kubectl"))
+                .filter(line -> line.startsWith("$ ") && line.contains("deploy/kubernetes/cookie.env"))
                 .map(line -> line.substring(2))
                 .toList();
     }
@@ -221,7 +218,7 @@ class KubernetesIT {
     }
 
     private Container start(Image image, String pod, Host host, Map<String, String> secret) throws IOException {
-        Map<String, String> environment = new HashMap<>(manifests.environment(pod, host.address()));
+        Map<String, String> environment = new HashMap<>(manifests.environment(host.address()));
         environment.putAll(secret);
         Path log = Path.of("target/it-logs/KubernetesIT-" + test, pods.size() + "-" + pod + ".log")
                 .toAbsolutePath();
@@ -231,8 +228,8 @@ class KubernetesIT {
         return started;
     }
 
-    private String name(int ordinal) {
-        return nodes.getMetadata().getName() + "-" + ordinal;
+    private static String name(int ordinal) {
+        return "barrel-p2p-" + ordinal;
     }
 
     private void awaitProbes(Container pod, Integer... expected) {
@@ -251,13 +248,14 @@ class KubernetesIT {
                 .toList();
     }
 
-    private void awaitPeer(Container pod, String peer) {
+    private void awaitPeer(Container pod, Container peer) {
+        String name = peer.json("/actuator/p2p").at("/node/id").asString();
         await().atMost(PROCESS_TIMEOUT)
                 .untilAsserted(() -> assertThat(pod.json("/actuator/p2p/views")
                                 .path("active")
                                 .valueStream()
                                 .map(active -> active.path("node").asString()))
-                        .containsExactly(peer + "@" + nodes.getMetadata().getName()));
+                        .containsExactly(name));
     }
 
     private static Collection<String> components(Container pod, String group) {

@@ -12,20 +12,22 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** What is applied from {@code deploy/kubernetes} or {@code deploy/kubernetes-deployment}. */
+/** What is applied from one of the directories {@code deploy/kubernetes*}. */
 final class KubernetesManifests {
 
     static final Path DIRECTORY = DeployFiles.DEPLOY.resolve("kubernetes");
 
     /** The kinds of workload for which there are manifests. */
     enum Workload {
+        WITH_DATABASE("Deployment", DIRECTORY.resolveSibling("kubernetes-database")),
         STATEFUL_SET("StatefulSet", DIRECTORY),
         DEPLOYMENT("Deployment", DIRECTORY.resolveSibling("kubernetes-deployment"));
 
@@ -49,26 +51,33 @@ final class KubernetesManifests {
     KubernetesManifests(Workload workload) {
         this.workload = workload;
         this.kustomization = DeployFiles.yaml(workload.directory().resolve("kustomization.yaml"));
-        this.objects = applied(workload.directory());
+        this.objects = applied(workload.directory()).stream()
+                .map(KubernetesObjects::read)
+                .toList();
     }
 
-    /** The resources of a kustomization and of its bases, without those that its patches delete. */
-    private static List<HasMetadata> applied(Path directory) {
+    /** The resources of a kustomization and of its bases, with its patches. */
+    private static List<JsonNode> applied(Path directory) {
         JsonNode kustomization = DeployFiles.yaml(directory.resolve("kustomization.yaml"));
-        List<String> deleted = kustomization
-                .path("patches")
-                .valueStream()
-                .map(patch -> DeployFiles.parseYaml(patch.path("patch").asString()))
-                .filter(patch -> patch.path("$patch").asString().equals("delete"))
-                .map(patch -> patch.path("kind").asString())
-                .toList();
-        return DeployFiles.strings(kustomization.path("resources")).stream()
-                .map(directory::resolve)
-                .flatMap(path -> Files.isDirectory(path)
-                        ? applied(path).stream()
-                        : Stream.of(KubernetesObjects.read(DeployFiles.yaml(path))))
-                .filter(object -> !deleted.contains(object.getKind()))
-                .toList();
+        List<JsonNode> resources = new ArrayList<>();
+        for (String resource : DeployFiles.strings(kustomization.path("resources"))) {
+            Path path = directory.resolve(resource);
+            resources.addAll(Files.isDirectory(path) ? applied(path) : List.of(DeployFiles.yaml(path)));
+        }
+        for (JsonNode entry : kustomization.path("patches")) {
+            JsonNode patch = DeployFiles.parseYaml(entry.path("patch").asString());
+            JsonNode target = resources.stream()
+                    .filter(resource -> resource.path("kind").equals(patch.path("kind"))
+                            && resource.at("/metadata/name").equals(patch.at("/metadata/name")))
+                    .findFirst()
+                    .orElseThrow();
+            if (patch.has("$patch")) {
+                resources.remove(target);
+            } else {
+                JsonMapper.shared().readerForUpdating(target).readValue(patch);
+            }
+        }
+        return resources;
     }
 
     JsonNode kustomization() {
@@ -133,26 +142,26 @@ final class KubernetesManifests {
                 .orElseThrow(() -> new AssertionError("no port " + name));
     }
 
-    /** The environment of a pod of that name and address, without what comes from secrets. */
-    Map<String, String> environment(String pod, String address) {
+    /** The environment of a pod with that address, without what comes from secrets. */
+    Map<String, String> environment(String address) {
         Map<String, String> environment = new LinkedHashMap<>();
         container().getEnv().forEach(variable -> {
             String value = variable.getValueFrom() == null
                     ? variable.getValue()
-                    : field(variable.getValueFrom().getFieldRef().getFieldPath(), pod, address);
-            for (Map.Entry<String, String> earlier : environment.entrySet()) {
-                value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
-            }
+                    : field(variable.getValueFrom().getFieldRef().getFieldPath(), address);
             environment.put(variable.getName(), value);
         });
         return environment;
     }
 
-    private static String field(String path, String pod, String address) {
-        return switch (path) {
-            case "metadata.name" -> pod;
-            case "status.podIP" -> address;
-            default -> throw new AssertionError("no value for " + path);
-        };
+    private String field(String path, String address) {
+        if (path.equals("status.podIP")) {
+            return address;
+        }
+        return template().getMetadata().getAnnotations().entrySet().stream()
+                .filter(annotation -> path.equals("metadata.annotations['" + annotation.getKey() + "']"))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no value for " + path));
     }
 }

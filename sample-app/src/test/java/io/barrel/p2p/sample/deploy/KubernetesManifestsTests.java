@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -26,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** The manifests are valid, fit each other and fit the image. */
+/** The sample's manifests are valid, fit each other and fit the image. */
 @ParameterizedClass
-@EnumSource(Workload.class)
+@EnumSource(names = {"STATEFUL_SET", "DEPLOYMENT"})
 class KubernetesManifestsTests {
 
     private static final String COOKIE = "BARREL_P2P_COOKIE";
@@ -46,18 +45,16 @@ class KubernetesManifestsTests {
     void everyManifestIsAppliedAndRead() throws IOException {
         try (Stream<Path> files = Files.list(workload.directory())) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".yaml")))
-                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                    Stream.of("kustomization.yaml"),
-                                    DeployFiles.strings(
-                                                    manifests.kustomization().path("resources"))
-                                            .stream()
-                                            .filter(resource -> !resource.startsWith("../")))
+                    .filteredOn(name -> !name.equals("kustomization.yaml"))
+                    .containsExactlyInAnyOrderElementsOf(Stream.of("resources", "configurations")
+                            .map(manifests.kustomization()::path)
+                            .flatMap(list -> DeployFiles.strings(list).stream())
+                            .filter(resource -> !resource.startsWith("../"))
                             .toList());
         }
         assertThat(manifests.objects())
                 .extracting(HasMetadata::getKind)
-                .containsExactlyInAnyOrder(
-                        "Service", "Service", "Service", workload.kind, "PodDisruptionBudget", "NetworkPolicy");
+                .containsOnly("Service", workload.kind, "PodDisruptionBudget", "NetworkPolicy");
         assertThat(manifests.objects())
                 .extracting(
                         object -> object.getKind() + "/" + object.getMetadata().getName())
@@ -102,16 +99,6 @@ class KubernetesManifestsTests {
                 .allSatisfy(selector -> assertThat(pods).isNotEmpty().containsAllEntriesOf(selector));
     }
 
-    /** Pods from before the starter match the workload's selector, which is immutable. */
-    @Test
-    void onlyTheHeadlessServicesLeaveOutPodsWithoutTheStarter() {
-        assertThat(manifests.selector()).containsOnlyKeys("app.kubernetes.io/name");
-        assertThat(manifests.one(Service.class).getSpec().getSelector()).isEqualTo(manifests.selector());
-        assertThat(peers().getSpec().getSelector())
-                .containsAllEntriesOf(manifests.selector())
-                .hasSizeGreaterThan(manifests.selector().size());
-    }
-
     @Test
     void portsAreThoseOfTheImage() {
         assertThat(manifests.port("p2p").getContainerPort())
@@ -143,26 +130,9 @@ class KubernetesManifestsTests {
 
         assertThat(peers.getSpec().getClusterIP()).isEqualTo("None");
         assertThat(peers.getSpec().getPublishNotReadyAddresses()).isTrue();
-        assertThat(manifests.environment("barrel-p2p-0", "10.0.0.7"))
-                .containsEntry("BARREL_P2P_NODENAME", "barrel-p2p-0@barrel-p2p")
-                .containsEntry("BARREL_P2P_ADVERTISEADDRESS", "10.0.0.7")
-                .containsEntry("BARREL_P2P_DISCOVERY_BACKENDS", "dns")
+        assertThat(manifests.environment("10.0.0.7"))
                 .containsEntry(
-                        "BARREL_P2P_DISCOVERY_DNS_NAMES",
-                        peers.getMetadata().getName() + ":"
-                                + manifests.port("p2p").getContainerPort());
-    }
-
-    @Test
-    void podsAskASecondHeadlessServiceWhichOfTheirPeersAreReady() {
-        String name = manifests.environment("barrel-p2p-0", "10.0.0.7").get("BARREL_P2P_HEALTH_READYDNSNAME");
-        assertThat(name).isEqualTo("barrel-p2p-ready");
-        ServiceSpec ready = manifests.one(Service.class, "barrel-p2p-ready").getSpec();
-
-        assertThat(ready.getClusterIP()).isEqualTo("None");
-        assertThat(ready.getPublishNotReadyAddresses()).isNull();
-        assertThat(ready.getSelector()).isEqualTo(peers().getSpec().getSelector());
-        assertThat(ready.getPorts()).isEqualTo(peers().getSpec().getPorts());
+                        "BARREL_P2P_DISCOVERY_DNS_NAMES", peers.getMetadata().getName());
     }
 
     @Test
@@ -192,13 +162,6 @@ class KubernetesManifestsTests {
                 .extracting(probe -> probe.getHttpGet().getPath())
                 .containsExactly(
                         "/actuator/health/liveness", "/actuator/health/liveness", "/actuator/health/readiness");
-    }
-
-    @Test
-    void podNeedsOnePeerToBecomeReadyAndNoneToStaySo() {
-        assertThat(manifests.environment("barrel-p2p-0", "10.0.0.7"))
-                .containsEntry("BARREL_P2P_HEALTH_MINIMUMPEERS", "1")
-                .containsEntry("BARREL_P2P_HEALTH_ISOLATED", "up");
     }
 
     @Test

@@ -5,16 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import org.junit.jupiter.api.Test;
 
-/** What the StatefulSet and the Deployment do differently, and what they must not. */
+/** What the three sets of manifests do differently, and what they must not. */
 class KubernetesWorkloadsTests {
 
+    private final KubernetesManifests database = new KubernetesManifests(Workload.WITH_DATABASE);
     private final KubernetesManifests set = new KubernetesManifests(Workload.STATEFUL_SET);
     private final KubernetesManifests deployment = new KubernetesManifests(Workload.DEPLOYMENT);
+
+    @Test
+    void databaseNeedsNoServiceNoVolumeAndNoHealthSetting() {
+        assertThat(database.objects()).singleElement().isInstanceOf(Deployment.class);
+        assertThat(database.pod().getVolumes()).isEmpty();
+        assertThat(database.environment("10.0.0.7"))
+                .containsOnlyKeys("BARREL_P2P_JDBC_ENABLED", "BARREL_P2P_LISTENPORT", "BARREL_P2P_CLUSTERNAME")
+                .containsEntry(
+                        "BARREL_P2P_LISTENPORT",
+                        database.port("p2p").getContainerPort().toString());
+    }
+
+    /** With a fixed node name, the peers would refuse a pod that has got a new volume. */
+    @Test
+    void statefulSetNeedsNoNodeNameAndNoHealthSetting() {
+        assertThat(set.environment("10.0.0.7"))
+                .containsOnlyKeys("BARREL_P2P_CLUSTERNAME", "BARREL_P2P_DISCOVERY_DNS_NAMES");
+    }
 
     @Test
     void statefulSetKeepsItsDataOnAVolumeThatItsUserMayWrite() {
@@ -44,7 +65,41 @@ class KubernetesWorkloadsTests {
     }
 
     @Test
-    void bothRunTheSameContainer() {
-        assertThat(deployment.container()).isEqualTo(set.container());
+    void podOfTheDeploymentNeedsOnePeerToBecomeReadyAndNoneToStaySo() {
+        assertThat(deployment.environment("10.0.0.7"))
+                .containsEntry("BARREL_P2P_HEALTH_MINIMUMPEERS", "1")
+                .containsEntry("BARREL_P2P_HEALTH_READYDNSNAME", "barrel-p2p-ready")
+                .containsEntry("BARREL_P2P_HEALTH_ISOLATED", "up");
+    }
+
+    @Test
+    void secondHeadlessServiceListsThePeersThatAreReady() {
+        assertThat(service("barrel-p2p-ready").getPublishNotReadyAddresses()).isNull();
+        assertThat(service("barrel-p2p-ready"))
+                .usingRecursiveComparison()
+                .ignoringFields("publishNotReadyAddresses")
+                .isEqualTo(service("barrel-p2p-peers"));
+    }
+
+    /** Pods from before the starter match the workload's selector, which is immutable. */
+    @Test
+    void onlyTheHeadlessServicesLeaveOutPodsWithoutTheStarter() {
+        assertThat(deployment.selector()).containsOnlyKeys("app.kubernetes.io/name");
+        assertThat(service("barrel-p2p").getSelector()).isEqualTo(deployment.selector());
+        assertThat(service("barrel-p2p-peers").getSelector())
+                .containsAllEntriesOf(deployment.selector())
+                .hasSizeGreaterThan(deployment.selector().size());
+    }
+
+    @Test
+    void containersOfTheSampleDifferOnlyInTheirVariables() {
+        assertThat(deployment.container())
+                .usingRecursiveComparison()
+                .ignoringFields("env")
+                .isEqualTo(set.container());
+    }
+
+    private ServiceSpec service(String name) {
+        return deployment.one(Service.class, name).getSpec();
     }
 }

@@ -42,12 +42,7 @@ class SettingsTests {
     @EnumSource(Workload.class)
     void variablesOfKubernetesAreProperties(Workload workload) {
         List<EnvVar> variables = new KubernetesManifests(workload).container().getEnv();
-        // Used in the value of another.
-        assertThat(variables)
-                .filteredOn(variable -> !variable.getName().equals("POD_NAME"))
-                .extracting(EnvVar::getName)
-                .hasSizeGreaterThan(4)
-                .allMatch(known::has);
+        assertThat(variables).extracting(EnvVar::getName).isNotEmpty().allMatch(known::has);
         assertThat(Stream.of("BARREL_P2P_COOKIE")).allMatch(known::has);
     }
 

@@ -1,0 +1,72 @@
+# An ordinary Deployment of a Spring Boot application. The comments mark what the cluster adds.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: barrel-p2p
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: barrel-p2p
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: barrel-p2p
+    spec:
+      # A stopping node ends its jobs first. This covers Spring Boot's default timeouts.
+      terminationGracePeriodSeconds: 130
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: node
+          image: application
+          env:
+            # The nodes find each other through the database, and keep maps, reminders and jobs there.
+            - name: BARREL_P2P_JDBC_ENABLED
+              value: "true"
+            # A network policy, if you have one, must let UDP pass between the pods on this port.
+            - name: BARREL_P2P_LISTENPORT
+              value: "9100"
+            # The rows are stored under this name, so an existing cluster must keep the one that it has.
+            - name: BARREL_P2P_CLUSTERNAME
+              value: kubernetes
+          # Sets BARREL_P2P_COOKIE.
+          envFrom:
+            - secretRef:
+                name: barrel-p2p-cookie
+          ports:
+            - name: p2p
+              containerPort: 9100
+              protocol: UDP
+            - name: http
+              containerPort: 8080
+          startupProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 3
+          readinessProbe:
+            httpGet:
+              path: /actuator/health/readiness
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 3
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ ALL ]
