@@ -1,6 +1,7 @@
 # Usage: build-image.sh SAMPLE_JAR POSTGRESQL_DRIVER DIRECTORY
 # Fills the directory that the pods see as /srv/app. The archive of classes halves the processor time of a start.
 set -euo pipefail
+released=$(cd "$(dirname "$0")"/../../../../src/released && pwd)
 cp "$1" "$3/app.jar"
 cp "$2" "$3/postgresql.jar"
 cd "$3"
@@ -9,8 +10,13 @@ rm app.jar
 echo "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp app/app.jar:postgresql.jar" > options
 "$JAVA_HOME/bin/java" @options -Xlog:disable -XX:ArchiveClassesAtExit=classes.jsa -Dspring.context.exit=onRefresh \
     io.barrel.p2p.sample.SampleApplication --server.port=0
-rm -r sample-data
 echo "-XX:SharedArchiveFile=classes.jsa io.barrel.p2p.sample.SampleApplication" >> options
+
+# The same application on the jars of the last release.
+mkdir previous
+cp -r app postgresql.jar options previous
+zcat "$released"/*/core.jar.gz > previous/app/lib/barrel-p2p-core-*.jar
+zcat "$released"/*/starter.jar.gz > previous/app/lib/barrel-p2p-spring-boot-starter-*.jar
 
 # These files answer the probes of a pod without the starter.
 mkdir -p plain/actuator/health

@@ -1,19 +1,23 @@
 # Starts etcd, the API server, the controller manager, the scheduler, CoreDNS and kubelet.py, and sources steps.sh.
 # The scenario becomes the first process of new network, mount and PID namespaces, so nothing outlasts it or can reach the host's network.
-# ControlPlaneIT sets IMAGE, which build-image.sh has filled, and LOGS, an empty directory.
-: "${IMAGE:?}" "${LOGS:?}" "${JAVA_HOME:?}"
+# ControlPlaneIT sets IMAGE, which build-image.sh has filled, LOGS, an empty directory, and VARIANT: see steps.sh.
+: "${IMAGE:?}" "${LOGS:?}" "${JAVA_HOME:?}" "${VARIANT:?}"
 [ $$ = 1 ] || exec unshare --net --mount --pid --fork --kill-child --mount-proc bash "$0"
 set -u
 RIG=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+PROJECT=$RIG/../../../..
 . "$RIG/steps.sh"
 
 mount -t tmpfs tmpfs /run && mkdir -p /run/rig/{pki,down,image} && cd /run/rig && mount --bind "$IMAGE" image || exit 1
-cp -r "$RIG/../../../../deploy" .
+cp -r "$PROJECT/deploy" .
 unset {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
-export KUBECONFIG=$PWD/kubeconfig KUBECACHEDIR=$PWD/cache NET=192.0.2 API=https://127.0.0.1:6443 TOKEN=$(openssl rand -hex 16)
+export KUBECONFIG=$PWD/kubeconfig KUBECACHEDIR=$PWD/cache API=https://127.0.0.1:6443 TOKEN=$(openssl rand -hex 16)
+export NET=192.0.2. MASK=24 NODAD= SERVICES=198.51.100.0/24
+[ -z "${IPV6:-}" ] || NET=2001:db8:: MASK=64 NODAD=nodad SERVICES=2001:db8:1::/112
+touch names search acknowledged
 
 start_network() {
-    ip link set lo up && ip link add name br0 address 02:00:00:00:00:01 type bridge && ip addr add $NET.1/24 dev br0 && ip link set br0 up
+    ip link set lo up && ip link add name br0 address 02:00:00:00:00:01 type bridge && ip addr add ${NET}1/$MASK dev br0 $NODAD && ip link set br0 up
 }
 
 # A machine counts as dead after 30 s. Its pods are evicted 10 s later, instead of 300 s.
@@ -29,12 +33,14 @@ users: [{name: admin, user: {token: "$TOKEN"}}]
 clusters: [{name: rig, cluster: {server: "$API", certificate-authority: $PWD/pki/apiserver.crt}}]
 END
     etcd --data-dir etcd &> "$LOGS/etcd.log" &
-    kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir pki --bind-address 127.0.0.1 --advertise-address $NET.1 \
-        --token-auth-file pki/tokens --watch-cache=false --authorization-mode RBAC --service-cluster-ip-range 198.51.100.0/24 \
+    kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir pki --bind-address 127.0.0.1 --advertise-address ${NET}1 \
+        --token-auth-file pki/tokens --watch-cache=false --authorization-mode RBAC --service-cluster-ip-range $SERVICES \
         --service-account-issuer https://rig.invalid --service-account-key-file pki/accounts.key \
         --service-account-signing-key-file pki/accounts.key --default-unreachable-toleration-seconds 10 &> "$LOGS/apiserver.log" &
     await 240 api /readyz || return
-    kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port 0 --node-monitor-grace-period 30s &> "$LOGS/controllers.log" &
+    kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port 0 --node-monitor-grace-period 30s \
+        --controllers deployment,replicaset,statefulset,disruption,endpointslice,serviceaccount,garbagecollector,podgc \
+        --controllers nodelifecycle,taint-eviction-controller,persistentvolume-binder,pvc-protection &> "$LOGS/controllers.log" &
     kube-scheduler --kubeconfig kubeconfig --leader-elect=false --secure-port 0 &> "$LOGS/scheduler.log" &
 }
 
@@ -42,7 +48,7 @@ END
 start_dns() {
     cat > Corefile <<END
 .:53 {
-    bind $NET.1
+    bind ${NET}1
     errors
     kubernetes cluster.local {
         kubeconfig $KUBECONFIG rig
@@ -51,7 +57,16 @@ start_dns() {
     cache 30
     loadbalance
 }
+pods.example:53 {
+    bind ${NET}1
+    hosts names
+}
+wildcard.example:53 {
+    bind ${NET}1
+    file wildcard
+}
 END
+    printf '@ 30 IN SOA ns admin 1 60 60 60 30\n* 30 IN A 192.0.2.1\n' > wildcard
     coredns &>> "$LOGS/coredns.log" &
     DNS=$!
 }
@@ -65,9 +80,18 @@ start_kubelet() {
         python3 "$RIG/kubelet.py" &> "$LOGS/kubelet.log" &
 }
 
+start_postgresql() {
+    local as_nobody="setpriv --reuid nobody --regid $(id -g nobody) --clear-groups"
+    install -d -o nobody postgresql
+    $as_nobody initdb -D postgresql -U shop --auth trust --no-sync &> "$LOGS/postgresql.log" || fail "initdb fails"
+    echo "host all all samenet trust" >> postgresql/pg_hba.conf
+    $as_nobody postgres -D postgresql -h ${NET}1 -k "" &>> "$LOGS/postgresql.log" &
+    await 60 grep 'ready to accept connections' "$LOGS/postgresql.log" || fail "PostgreSQL does not start"
+}
+
 create_namespace() {
     kubectl create namespace shop && kubectl label namespace shop pod-security.kubernetes.io/{enforce,warn}=restricted || return
-    for n in 0 1 2; do
+    for n in {0..11}; do
         echo "---"
         echo "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk-$n},
             spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /unused}}}"
@@ -76,5 +100,7 @@ create_namespace() {
 
 { start_network && start_control_plane && start_dns && start_kubelet && create_namespace; } &> "$LOGS/setup.log" ||
     fail "the control plane did not start"
+[ $CHOICE != database ] || start_postgresql
 new_cookie
+take_manifests "$RELEASE"
 note "the control plane runs"

@@ -1,13 +1,24 @@
-# The steps of which scenarios consist. A scenario sets KIND to `deployment` or `statefulset`.
+# The steps of which scenarios consist. VARIANT is one of the manual's choices: `database`, `volumes` or `neither`. With a
+# suffix such as `@673e330`, the manifests are those of that release. Each scenario lists its variants in a comment.
+IFS=@ read -r CHOICE RELEASE <<< "$VARIANT"
+
+# FEWEST is the number of replicas with which an old pod runs beside a new one during an update.
+WORKLOAD=deployment/barrel-p2p FEWEST=1
+[ $CHOICE != volumes ] || WORKLOAD=statefulset/barrel-p2p FEWEST=2
 
 note() { echo "$(date -u +%T) [$SECONDS s] $*"; }
+
+show_problems() {
+    local ip
+    for ip in $(pods '.status.podIP // empty'); do
+        echo "$ip: $(http "$ip" /actuator/p2p | jq -c .notReady) $(http "$ip" /actuator/p2p/problems)"
+    done
+}
 
 fail() {
     note "FAILED: $*"
     k get pods -o wide
-    for ip in $(pods '.status.podIP // empty'); do
-        echo "$ip: $(http "$ip" /actuator/p2p | jq -c .notReady) $(http "$ip" /actuator/p2p/problems)"
-    done
+    show_problems
     exit 1
 }
 
@@ -17,33 +28,64 @@ await() {
     shift
     until "$@" &> /dev/null; do
         [ $SECONDS -lt $end ] || return 1
-        sleep 2
+        sleep 3
     done
 }
 
 k() { kubectl -n shop "$@"; }
+must() { k "$@" &>> "$LOGS/kubectl.log" || fail "kubectl refuses: $*"; }
 api() { curl -sf -m 30 --cacert pki/apiserver.crt -H "Authorization: Bearer $TOKEN" "$API$1"; }
-http() { curl -sf -m 20 -H 'Content-Type: application/json' "${@:3}" "http://$1:8080$2"; }
+in_url() { [[ $1 = *:* ]] && echo "[$1]" || echo "$1"; }
+http() { curl -sf -m 20 -H 'Content-Type: application/json' "${@:3}" "http://$(in_url "$1"):8080$2"; }
 
 # These steps edit and apply the scenario's copy of the manifests.
 
-edit() { sed -i "$1" deploy/kubernetes/statefulset.yaml deploy/kubernetes-deployment/deployment.yaml; }
-replicas() { edit "s/replicas: .*/replicas: $1/"; }
-set_variable() { edit "s|^          env:\$|&\n            - { name: $1, value: \"$2\" }|"; }
-unset_variable() { edit "/- { name: $1,/d"; }
-image_tag() { sed -i "s/newTag: .*/newTag: $1/" deploy/kubernetes{,-deployment}/kustomization.yaml; }
-new_cookie() { echo "BARREL_P2P_COOKIE=$(head -c 32 /dev/urandom | base64)" > deploy/kubernetes/cookie.env; }
+# Usage: take_manifests RELEASE, or "" for today's. The releases had no manifests of their own for a database.
+take_manifests() {
+    rm -r deploy/kubernetes*
+    if [ -z "$1" ]; then
+        cp -r "$PROJECT"/deploy/kubernetes* deploy
+    else
+        git -C "$PROJECT" archive "$1" 'deploy/kubernetes*' | tar x || fail "the history lacks $1"
+    fi
+    case $CHOICE@$1 in
+        database@) MANIFESTS=deploy/kubernetes-database ;;
+        volumes@*) MANIFESTS=deploy/kubernetes ;;
+        *) MANIFESTS=deploy/kubernetes-deployment ;;
+    esac
+    if [ $CHOICE = database ]; then
+        add_data_source
+        set_variable BARREL_P2P_JDBC_INITIALIZESCHEMA always
+        [ -z "$1" ] || set_variable BARREL_P2P_JDBC_ENABLED true
+    fi
+}
 
+edit() { sed -i "$@" "$MANIFESTS/${WORKLOAD%/*}.yaml"; }
+replicas() { edit "s/replicas: .*/replicas: $1/"; }
+set_variable() { unset_variable "$1"; edit "s|^          env:\$|&\n            - name: $1\n              value: \"$2\"|"; }
+unset_variable() { edit -zE "s/ +- name: $1\n( {14}[^\n]*\n)+//"; }
+image_tag() { sed -i "s/newTag: .*/newTag: $1/" "$MANIFESTS/kustomization.yaml"; }
+new_cookie() { echo "BARREL_P2P_COOKIE=$(head -c 32 /dev/urandom | base64)" > cookie.env; }
+
+add_data_source() {
+    set_variable SPRING_AUTOCONFIGURE_EXCLUDE ""
+    set_variable SPRING_DATASOURCE_URL "jdbc:postgresql://$(in_url ${NET}1)/postgres?user=shop"
+}
+
+# Only the third choice has this timeout.
 bootstrap_timeout() {
     BOOTSTRAP_TIMEOUT=$1
-    set_variable BARREL_P2P_HEALTH_BOOTSTRAPTIMEOUT "$1s"
+    [ $CHOICE != neither ] || set_variable BARREL_P2P_HEALTH_BOOTSTRAPTIMEOUT "$1s"
 }
 
+# Usage: apply [OVERLAY]
 apply() {
-    local directory=deploy/kubernetes
-    [ "$KIND" = statefulset ] || directory=deploy/kubernetes-deployment
-    k apply --validate=strict --warnings-as-errors -k $directory &>> "$LOGS/kubectl.log" || fail "kubectl refuses the manifests"
+    tee deploy/kubernetes/cookie.env < cookie.env > "$MANIFESTS/cookie.env"
+    must apply --validate=strict --warnings-as-errors -k "${1:-$MANIFESTS}"
 }
+
+scale() { must scale "$WORKLOAD" --replicas="$1"; }
+rolling_update() { must rollout restart "$WORKLOAD"; }
 
 # These steps look at the pods and disturb them.
 
@@ -53,6 +95,7 @@ READY='select(any(.status.conditions[]?; .type == "Ready" and .status == "True")
 pods() { api /api/v1/namespaces/shop/pods | jq -r ".items[] | select(.metadata.deletionTimestamp == null) | $1"; }
 count_is() { [ "$(pods "$2 | .metadata.name" | wc -l)" = "$1" ]; }
 ready_are() { count_is "$1" "$READY"; }
+is_serving() { ! ready_are 0; }
 crashing_are() { count_is "$1" 'select(.status.containerStatuses[0].restartCount > 0)'; }
 only_ready_are() { [ "$(api /api/v1/namespaces/shop/pods | jq '.items | length')" = "$1" ] && ready_are "$1"; }
 
@@ -60,11 +103,9 @@ alive_are() {
     [ "$(for ip in $(pods '.status.podIP // empty'); do http "$ip" /actuator/health/liveness -o /dev/null && echo; done | wc -l)" = "$1" ]
 }
 
-# Usage: await_rollout NAME REPLICAS [SECONDS]
+# Usage: await_rollout REPLICAS [SECONDS]
 await_rollout() {
-    local began=$SECONDS
-    k rollout status "$KIND/barrel-p2p" --timeout="${3:-400}s" &>> "$LOGS/kubectl.log" && await 200 only_ready_are "$2" || fail "$1 stalls"
-    note "$1 ended after $((SECONDS - began)) s"
+    k rollout status "$WORKLOAD" --timeout="${2:-580}s" &>> "$LOGS/kubectl.log" && await 200 only_ready_are "$1" || fail "the rollout stalls"
 }
 
 # Kills the JVM of each ready pod, as a lack of memory would.
@@ -73,98 +114,102 @@ kill_ready_jvms() {
     note "the JVM of each ready pod was killed"
 }
 
-# Cuts the power of the only pod's machine. The pod remains in the state Terminating, since no kubelet confirms its end.
-kill_machine() {
-    touch "down/$(pods .spec.nodeName)"
-    await 180 ready_are 0 || fail "the machine's death was not noticed"
-    note "the machine is dead"
-}
-
-# Silently drops all UDP packets between the pods that exist now and any later ones.
+# Silently drops all UDP packets between pods, or those that match the arguments.
 block_udp() {
-    local old
-    old="{ $(pods .status.podIP | paste -sd,) }"
     nft "add table bridge firewall; add chain bridge firewall pods { type filter hook forward priority 0; };
-        add rule bridge firewall pods ip protocol udp ip saddr $old ip daddr != $old drop;
-        add rule bridge firewall pods ip protocol udp ip daddr $old ip saddr != $old drop" || fail "nft refuses the rules"
+        add rule bridge firewall pods ip protocol udp $* drop" || fail "nft refuses the rules"
 }
 
 unblock_udp() { nft delete table bridge firewall; }
 
 # These steps keep the record of acknowledged writes, by which each scenario is judged.
 
-# Sets a map entry and a new reminder on a ready pod.
+# Sets a map entry and a new reminder on each ready pod.
 write() {
-    local ip text="write $((++WRITES))"
-    ip=$(pods "$READY | .status.podIP" | shuf -n 1)
-    http "$ip" /api/features/sale -X PUT -d true && http "$ip" /api/reminders -d "{\"text\": \"$text\", \"in\": \"PT5H\"}" ||
-        fail "no ready pod accepts a write"
-    echo "$text" >> acknowledged
+    local ip text
+    for ip in $(pods "$READY | .status.podIP"); do
+        text="write $((++WRITES))"
+        http "$ip" /api/features/sale -X PUT -d true && http "$ip" /api/reminders -d "{\"text\": \"$text\", \"in\": \"PT5H\"}" ||
+            fail "the ready pod $ip refuses a write"
+        echo "$text" >> acknowledged
+    done
 }
 WRITES=0
 
-# Tells whether some pod is ready, and each ready pod has the map entry and exactly the acknowledged reminders.
-has_all_writes() {
-    local ip ready
-    ready=$(pods "$READY | .status.podIP")
-    for ip in $ready; do
-        [ "$(http "$ip" /api/board | jq -r 'select(.sale) | .reminders[].text' | sort)" = "$(sort acknowledged)" ] || return 1
-    done
-    [ -n "$ready" ]
+# Counts the acknowledged writes that some ready pod lacks. A pod without the map entry lacks all.
+missing() {
+    local ip
+    for ip in $(pods "$READY | .status.podIP"); do
+        comm -23 <(sort acknowledged) <(http "$ip" /api/board | jq -r 'select(.sale) | .reminders[].text' | sort)
+    done | sort -u | wc -l
 }
 
-# Checks the record, and adds a write for the next check.
+has_all_writes() { is_serving && [ "$(missing)" = 0 ]; }
+
+# Checks the record, and adds writes for the next check.
 check_writes() {
-    await 20 has_all_writes || fail "acknowledged writes are missing after $1"
-    note "all $(wc -l < acknowledged) acknowledged writes are on each ready pod after $1"
+    await 90 has_all_writes || fail "$(missing) acknowledged writes are missing"
     write
 }
 
-# Usage: rolls_out NAME REPLICAS [SECONDS]
-rolls_out() { await_rollout "$@"; check_writes "$1"; }
+rolls_out() { await_rollout "$@"; check_writes; }
 
 first_rollout() {
     replicas "$1"
     apply
-    await_rollout "the first rollout" "$1"
-    : > acknowledged
-    write
-    check_writes "the first rollout"
-    OLD_PODS=$(pods .metadata.name)
+    rolls_out "$1"
+    check_writes
+    OLD_ADDRESSES=$(pods .status.podIP)
 }
 
-rolling_update() { k rollout restart "$KIND/barrel-p2p" &>> "$LOGS/kubectl.log" || fail "kubectl refuses the restart"; }
+# These steps produce the cells of the table in docs/evidence/kubernetes.md.
 
-# Watches a Deployment for a minute longer than the bootstrap timeout, which covers the caches of DNS. The kubelet's log has
+situation() { SITUATION=$1 BEGAN=$EPOCHSECONDS REPAIRED=$EPOCHSECONDS; note "$1"; }
+repair() { show_problems; note "the repair begins; ready pods: $(pods "$READY | .metadata.name" | wc -l)"; REPAIRED=$EPOCHSECONDS; }
+report() { note "RESULT $SITUATION: $1 of $(wc -l < acknowledged) writes lost, $(python3 "$RIG/timings.py" $BEGAN $REPAIRED < "$LOGS/kubelet.log")"; }
+
+nothing_is_lost() {
+    check_writes
+    await 90 has_all_writes || fail "the pods do not share their writes"
+    report 0
+}
+
+only_the_third_choice_may_lose_data() {
+    if [ $CHOICE != neither ] || has_all_writes; then
+        nothing_is_lost
+    else
+        report "$(missing)"
+        : > acknowledged
+        check_writes
+    fi
+}
+
+# Watches for a minute longer than the bootstrap timeout, if there is one, which covers the caches of DNS. The kubelet's log has
 # every change, so even a new pod that was ready for a moment fails the scenario.
 rollout_stays_stopped() {
-    local began=$SECONDS
-    while [ $((SECONDS - began)) -lt $((BOOTSTRAP_TIMEOUT + 60)) ]; do
-        sleep 5
-        grep ' ready$' "$LOGS/kubelet.log" | grep -vF "$OLD_PODS" && fail "a new pod became ready $1"
-        grep ' terminating$' "$LOGS/kubelet.log" && fail "a pod was stopped $1"
-    done
-    note "the rollout stayed stopped for $((SECONDS - began)) s $1"
+    [ $CHOICE != neither ] || sleep "$BOOTSTRAP_TIMEOUT"
+    sleep 60
+    grep ' ready$' "$LOGS/kubelet.log" | grep -vwF "$OLD_ADDRESSES" && fail "a new pod became ready $1"
+    [ "$(grep -c ' terminating$' "$LOGS/kubelet.log")" -lt $FEWEST ] || fail "a pod was stopped $1"
+    note "the rollout stayed stopped $1"
 }
 
-# Expects that an update of one replica has begun, and that its new pod cannot join the old one.
+# Usage: rollout_stays_stopped_also_after_a_restart PODS. Expects an update whose new pods cannot join the old ones.
 rollout_stays_stopped_also_after_a_restart() {
-    await 240 alive_are 2 || fail "the new pod does not start"
-    rollout_stays_stopped "while the old pod served"
-    check_writes "the stopped rollout"
+    await 240 alive_are "$1" || fail "the new pods do not start"
+    rollout_stays_stopped "while the old pods served"
+    nothing_is_lost
+    situation "$SITUATION, and the old pods restart"
     kill_ready_jvms
-    rollout_stays_stopped "after the old pod's JVM was killed"
+    await 240 alive_are "$1" || fail "the old pods do not restart"
+    rollout_stays_stopped "after the old pods' JVMs were killed"
+    write
 }
 
-released_manifests_work() {
-    cp -r deploy current
-    cp -r "$RIG"/../resources/released/3bbcb1f/. deploy
-    first_rollout 2
-    rolling_update
-    rolls_out "the rolling update" 2
+advises() { show_problems | grep -i "\"action\":\"[^\"]*$1"; }
 
-    cp -r current/. deploy
-    replicas 2
-    apply
-    rolls_out "the update to today's manifests" 2
+await_advice() {
+    await 360 advises "$1" || fail "no pod advises: $1"
+    situation "the advice \"$1\""
+    repair
 }

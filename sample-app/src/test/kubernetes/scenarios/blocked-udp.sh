@@ -1,14 +1,24 @@
-# A rollout behind blocked UDP stops and loses nothing, also when the old pod's JVM restarts. It ends once UDP passes.
+# UDP is blocked between all pods, and an update begins. With a database or volumes it ends, each pod accepts writes, and these
+# merge once UDP passes. With neither it stops until then.
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
 
+count=2
+[ $CHOICE != neither ] || count=1
 bootstrap_timeout 150
-first_rollout 1
+first_rollout $count
+situation "blocked UDP"
 block_udp
 rolling_update
-rollout_stays_stopped_also_after_a_restart
-check_writes "the restart"
+if [ $CHOICE = neither ]; then
+    rollout_stays_stopped_also_after_a_restart 2
+else
+    rolls_out 2
+    sleep 60
+    note "writes that some ready pod lacks: $(missing)"
+fi
 
+repair
 unblock_udp
-await 200 count_is 0 "select(.metadata.name == \"$OLD_PODS\")" || fail "the rollout does not resume"
-rolls_out "the resumed rollout" 1
+await_rollout $count
+nothing_is_lost

@@ -1,17 +1,26 @@
-# Both pods crash at their start because of a wrong setting. The rollout of the correction ends, with the default bootstrap timeout.
+# All pods crash at their start because of a wrong setting. The rollout of the correction ends, with the default timeouts.
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
+
+crash_and_correct() {
+    set_variable SPRING_MAIN_BANNERMODE sideways
+    apply
+    await 240 crashing_are 2 || fail "the pods do not crash"
+    situation "$1"
+    unset_variable SPRING_MAIN_BANNERMODE
+    image_tag "$2"
+    apply
+    await 540 is_serving || fail "no corrected pod becomes ready"
+    await_rollout 2
+    nothing_is_lost
+}
 
 replicas 2
-set_variable SPRING_MAIN_BANNERMODE sideways
-apply
-await 240 crashing_are 2 || fail "the pods do not crash"
+crash_and_correct "the correction of a first rollout that crashes" v2
 
-unset_variable SPRING_MAIN_BANNERMODE
-apply
-began=$SECONDS
-await 540 ready_are 1 || fail "the corrected pod does not become ready"
-note "the first corrected pod is ready after $((SECONDS - began)) s"
-[ $((SECONDS - began)) -ge 360 ] || fail "it did not wait six minutes for the crashing pods"
-write
-rolls_out "the rest of the correction" 2
+[ $CHOICE != neither ] || exit 0
+scale 0
+await 120 only_ready_are 0 || fail "the pods do not stop"
+# Otherwise a Deployment would scale up its old ReplicaSet.
+must delete "$WORKLOAD"
+crash_and_correct "the correction of a crash loop of all pods, with data" v3

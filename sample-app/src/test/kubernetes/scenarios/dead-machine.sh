@@ -1,13 +1,26 @@
-# The machine of the only replica dies, and DNS goes on listing its pod. The replacement becomes ready without anybody's help.
-# The data was only on that machine, so the replacement starts empty.
+# The machine with all pods dies. They remain in the state Terminating, and in DNS, since no kubelet confirms their end.
+# Variants: database volumes neither database@673e330
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
 
-bootstrap_timeout 90
-first_rollout 1
-kill_machine
-await 300 ready_are 1 || fail "the replacement does not become ready"
-k get pod "$OLD_PODS" > /dev/null || fail "the dead pod is gone, so the replacement had nothing to wait for"
-: > acknowledged
-write
-check_writes "the replacement"
+# Usage: machine_dies SITUATION REPLICAS
+machine_dies() {
+    local dead
+    dead=$(pods .metadata.name)
+    situation "$1"
+    touch "down/$(pods .spec.nodeName | sort -u)"
+    await 180 ready_are 0 || fail "the machine's death was not noticed"
+    # A StatefulSet replaces a pod only when somebody confirms its end.
+    [ $CHOICE != volumes ] || must delete pod --force $dead
+    await 600 ready_are "$2" || fail "the replacements do not become ready"
+    only_the_third_choice_may_lose_data
+    [ $CHOICE = volumes ] || must delete pod --force $dead
+}
+
+must cordon m2 m3
+first_rollout 2
+must uncordon m2 m3
+machine_dies "the machine with both pods dies" 2
+
+scale 1
+rolls_out 1
+machine_dies "the machine of the only pod dies" 1

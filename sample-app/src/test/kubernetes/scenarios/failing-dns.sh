@@ -1,15 +1,19 @@
-# A rollout while DNS fails stops and loses nothing, also when the old pod's JVM restarts. That pod then cannot tell whether
-# another one serves, so it need not be ready before DNS answers again. The rollout then ends.
+# DNS fails, and an update begins. It ends with volumes, and otherwise stops until DNS answers again.
+# Variants: volumes neither
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
 
 bootstrap_timeout 90
-first_rollout 1
+first_rollout $FEWEST
+situation "failing DNS"
 stop_dns
 rolling_update
-rollout_stays_stopped_also_after_a_restart
-note "ready pods while DNS fails: $(pods "$READY | .metadata.name" | wc -l)"
+if [ $CHOICE = neither ]; then
+    rollout_stays_stopped_also_after_a_restart 2
+else
+    rolls_out 2
+fi
 
+repair
 start_dns
-await 200 count_is 0 "select(.metadata.name == \"$OLD_PODS\")" || fail "the rollout does not resume"
-rolls_out "the resumed rollout" 1
+await_rollout $FEWEST
+nothing_is_lost

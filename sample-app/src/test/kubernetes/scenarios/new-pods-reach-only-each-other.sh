@@ -1,7 +1,7 @@
 # Two new pods reach each other, but not the old pods, which serve. They do not become ready until they can join those,
 # even if the JVMs of all old pods restart.
+# Variants: neither
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
 
 have_one_peer_each() {
     for ip in $(pods .status.podIP); do
@@ -12,14 +12,15 @@ have_one_peer_each() {
 edit 's/maxSurge: 1/maxSurge: 2/'
 bootstrap_timeout 150
 first_rollout 2
-block_udp
+situation "new pods reach only each other"
+old="{ $(paste -sd, <<< "$OLD_ADDRESSES") }"
+block_udp ip saddr "$old" ip daddr != "$old"
+block_udp ip daddr "$old" ip saddr != "$old"
 rolling_update
 await 240 alive_are 4 && await 120 have_one_peer_each || fail "the new pods do not find each other"
-rollout_stays_stopped "while the old pods served"
-check_writes "the stopped rollout"
-kill_ready_jvms
-rollout_stays_stopped "after the old pods' JVMs were killed"
-check_writes "the restart"
+rollout_stays_stopped_also_after_a_restart 4
 
+repair
 unblock_udp
-rolls_out "the resumed rollout" 2
+await_rollout 2
+nothing_is_lost

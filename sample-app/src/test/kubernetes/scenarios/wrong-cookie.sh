@@ -1,16 +1,30 @@
-# A rollout with a wrong cookie stops and loses nothing, also when the old pod's JVM restarts. A rollout with the right one ends.
+# A rollout with a wrong cookie stops. Nothing is lost when the old pod's JVM restarts, and a rollout with the right one ends.
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
-KIND=deployment
 
 bootstrap_timeout 150
-first_rollout 1
-cp deploy/kubernetes/cookie.env right.env
+first_rollout $FEWEST
+situation "a wrong cookie"
+cp cookie.env right.env
 new_cookie
 apply
-rollout_stays_stopped_also_after_a_restart
-check_writes "the restart"
+if [ $CHOICE = volumes ]; then
+    await 120 ready_are 1 && await 240 alive_are 2 || fail "the new pod does not start"
+    rollout_stays_stopped "while the old pod served"
+    nothing_is_lost
+    # While the old pod is down, nobody refuses the new one, and the rollout may go on. The repair must accept both cookies.
+    situation "a wrong cookie, and the old pods restart"
+    kill_ready_jvms
+    sleep 90
+    write
+    sed s/COOKIE=/PREVIOUSCOOKIES_0=/ cookie.env >> right.env
+else
+    rollout_stays_stopped_also_after_a_restart 2
+fi
 
-cp right.env deploy/kubernetes/cookie.env
+repair
+cp right.env cookie.env
 image_tag v2
 apply
-rolls_out "the corrected rollout" 1
+await_rollout $FEWEST
+nothing_is_lost

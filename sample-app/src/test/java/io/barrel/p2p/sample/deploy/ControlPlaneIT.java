@@ -34,8 +34,8 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs the scripts in {@code src/test/kubernetes/scenarios}. Each applies the manifests to a real Kubernetes control
- * plane of its own. {@code -Dkubernetes.scenario} is a regular expression for their names, and
- * {@code -Dkubernetes.parallel} says how many run side by side.
+ * plane of its own, once for each variant that it lists. {@code -Dkubernetes.scenario} is a regular expression for
+ * names such as {@code blocked-udp/volumes}, and {@code -Dkubernetes.parallel} says how many run side by side.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a network namespace of its own")
 @Tag("pre-release")
@@ -46,7 +46,8 @@ class ControlPlaneIT {
     private static final List<String> KUBERNETES =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "coredns");
     private static final List<String> TOOLS =
-            List.of("unshare", "setpriv", "ip", "nft", "python3", "jq", "curl", "openssl");
+            List.of("unshare", "setpriv", "ip", "nft", "python3", "jq", "curl", "openssl", "git");
+    private static final String VARIANTS = "# Variants: ";
 
     /** Each step of a scenario has a shorter limit of its own. */
     private static final Duration LIMIT = Duration.ofMinutes(30);
@@ -96,21 +97,33 @@ class ControlPlaneIT {
 
     private static List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(RIG.resolve("scenarios"))) {
-            return files.map(file -> file.getFileName().toString().replace(".sh", ""))
+            return files.flatMap(ControlPlaneIT::variants)
                     .filter(name -> name.matches(System.getProperty("kubernetes.scenario", ".*")))
                     .sorted()
                     .toList();
         }
     }
 
+    private static Stream<String> variants(Path script) {
+        String scenario = script.getFileName().toString().replace(".sh", "");
+        String variants = DeployFiles.text(script)
+                .lines()
+                .filter(line -> line.startsWith(VARIANTS))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(script + " lists no variants"));
+        return Stream.of(variants.substring(VARIANTS.length()).split(" ")).map(variant -> scenario + "/" + variant);
+    }
+
     /** Returns the steps that the scenario has reported, or fails with them. */
     private String run(String name) throws IOException {
         Path logs = LOGS.resolve(name);
         FileSystemUtils.deleteRecursively(logs);
-        Command command = script("scenarios/" + name + ".sh")
+        int slash = name.indexOf('/');
+        Command command = script("scenarios/" + name.substring(0, slash) + ".sh")
+                .environment("VARIANT", name.substring(slash + 1))
                 .environment("IMAGE", image.toString())
                 .environment("LOGS", logs.toString());
-        if (name.endsWith("postgresql")) {
+        if (name.contains("/database") || name.startsWith("cut-off/")) {
             command.environment("PATH", System.getenv("PATH") + File.pathSeparator + postgresql());
         }
         try (ChildProcess scenario = command.start(logs.resolve("scenario.log"))) {

@@ -1,0 +1,27 @@
+# The manifests of a release are updated to today's. Those of the last release begin on its jars, and the older ones on today's.
+# The manifests of 99ba390 differ from those of e3651f1 only in comments.
+# Variants: database@673e330 volumes@673e330 neither@673e330 volumes@3bbcb1f neither@3bbcb1f volumes@1538250 neither@1538250 volumes@e3651f1
+. "$(dirname "$0")/../control-plane.sh"
+
+set -o pipefail
+
+identities() {
+    for ip in $(pods .status.podIP); do
+        http "$ip" /actuator/p2p | jq -er .node.id && http "$ip" /actuator/p2p/auth | jq -er .identity.publicKey || return
+    done
+}
+
+[ "$RELEASE" != 673e330 ] || image_tag previous
+first_rollout 2
+before=$(identities) || fail "the pods show no identities"
+note "names and keys:" $before
+
+situation "the update to today's manifests"
+# As docs/upgrading.md says.
+[ "$VARIANT" != neither@1538250 ] || must label pods --all barrel-p2p.example.org/node=true
+take_manifests ""
+replicas 2
+apply
+await_rollout 2
+[ $CHOICE != volumes ] || [ "$(identities)" = "$before" ] || fail "a node has another name or key than" $before
+nothing_is_lost
