@@ -139,7 +139,7 @@ final class PayloadComparison {
             }
             differences.addAll(fewest);
         }
-        return differences;
+        return Collections.unmodifiableList(differences);
     }
 
     /** Values of different classes are compared by their JSON: where no type is declared, a time arrives as text. */
@@ -157,6 +157,7 @@ final class PayloadComparison {
     }
 
     /** The state of a JDK object, whose fields are closed and which may lack {@code equals}. Times are instants. */
+    @SuppressWarnings("JavaUtilDate") // payloads may have one
     private static String text(Object value) {
         if (value instanceof ZonedDateTime || value instanceof OffsetDateTime) {
             return Instant.from((Temporal) value).toString();
