@@ -166,7 +166,12 @@ first_rollout() {
 
 situation() { SITUATION=$1 BEGAN=$EPOCHSECONDS REPAIRED=$EPOCHSECONDS; note "$1"; }
 repair() { show_problems; note "the repair begins; ready pods: $(pods "$READY | .metadata.name" | wc -l)"; REPAIRED=$EPOCHSECONDS; }
-report() { note "RESULT $SITUATION: $1 of $(wc -l < acknowledged) writes lost, $(python3 "$RIG/timings.py" $BEGAN $REPAIRED < "$LOGS/kubelet.log")"; }
+
+report() {
+    local timings
+    timings=$(python3 "$RIG/timings.py" $BEGAN $REPAIRED < "$LOGS/kubelet.log") || fail "the kubelet's log has an error"
+    note "RESULT $SITUATION: $1 of $(wc -l < acknowledged) writes lost, $timings"
+}
 
 nothing_is_lost() {
     check_writes
@@ -206,7 +211,7 @@ rollout_stays_stopped_also_after_a_restart() {
     write
 }
 
-advises() { show_problems | grep -i "\"action\":\"[^\"]*$1"; }
+advises() { show_problems | grep -i "\"code\":\"too_few_peers\"[^}]*$1"; }
 
 await_advice() {
     await 360 advises "$1" || fail "no pod advises: $1"

@@ -16,6 +16,7 @@ else
     rolls_out 2
     sleep 60
     note "writes that some ready pod lacks: $(missing)"
+    [ $CHOICE != database ] || await 200 has_all_writes || fail "the writes do not travel through the database"
 fi
 
 repair

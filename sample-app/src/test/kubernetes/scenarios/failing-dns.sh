@@ -1,5 +1,5 @@
-# DNS fails, and an update begins. It ends with volumes, and otherwise stops until DNS answers again.
-# Variants: volumes neither
+# DNS fails, and an update begins. It ends with a database or volumes, and otherwise stops until DNS answers again.
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
 bootstrap_timeout 90
@@ -10,7 +10,7 @@ rolling_update
 if [ $CHOICE = neither ]; then
     rollout_stays_stopped_also_after_a_restart 2
 else
-    rolls_out 2
+    rolls_out $FEWEST
 fi
 
 repair
