@@ -146,6 +146,7 @@ public final class NodeEngine
                                 driver::isRefused,
                                 driver.roster(),
                                 () -> DurableStates.of(this),
+                                state -> durability.reconciled(state, () -> {}),
                                 this::feed)));
         this.messaging = Optional.of(driver.messages());
         this.maintenance = new NodeMaintenance(context, driver);

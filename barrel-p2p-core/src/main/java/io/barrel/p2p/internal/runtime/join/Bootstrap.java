@@ -54,7 +54,8 @@ record Bootstrap(BootstrapConfig config, Listing listing, long listedAt, long id
      *
      * @param hasServed whether a node has been ready with its data directory
      * @param hasServedCopy whether this node has synchronized with a member that has been ready
-     * @param hasStoredCopy whether this node has loaded a database with which its cluster had been reconciled
+     * @param hasStoredCopy whether this node has loaded a database with which its cluster had been reconciled, and no
+     *     other instance has served since
      * @param hasNeighboursCopies whether this node has synchronized with each of its neighbours
      * @param hasPeer whether this node has a neighbour, or its last neighbour has left gracefully
      * @param listedAlone as {@link JoinCoordinator#wasListedAlone}

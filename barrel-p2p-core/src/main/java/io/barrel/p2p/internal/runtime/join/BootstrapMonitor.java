@@ -19,10 +19,13 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +54,9 @@ public final class BootstrapMonitor {
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
     private volatile Bootstrap bootstrap;
 
+    /** The last read of the database. It counts as failed if another instance may have served, and written, since. */
+    private volatile CompletableFuture<Void> reload = CompletableFuture.completedFuture(null);
+
     /** How many DNS answers have lacked this node since it became ready. */
     private volatile int unlisted;
 
@@ -65,6 +71,7 @@ public final class BootstrapMonitor {
      * What the monitor uses of its node.
      *
      * @param worker runs the look-ups, which block
+     * @param reconcile reads the state of that name from the database again
      * @param machine takes inputs, on the loop
      */
     public record Ports(
@@ -75,6 +82,7 @@ public final class BootstrapMonitor {
             BooleanSupplier isRefused,
             Roster roster,
             Supplier<DurableStates> states,
+            Function<String, CompletableFuture<Void>> reconcile,
             Consumer<NodeInput> machine) {}
 
     /** Reads whether a node has served with this data directory. One whose store was damaged counts as empty. */
@@ -146,10 +154,11 @@ public final class BootstrapMonitor {
     private Bootstrap.Node node() {
         NodeInfo info = ports.info().get();
         DurableStates states = ports.states().get();
+        CompletableFuture<Void> read = reload;
         return new Bootstrap.Node(
                 hasServed,
                 states.all(SyncView::hasServedCopy),
-                states.all(SyncView::hasStoredCopy),
+                states.all(SyncView::hasStoredCopy) && read.isDone() && !read.isCompletedExceptionally(),
                 states.all(SyncView::hasNeighboursCopies),
                 info.state() == NodeState.JOINED || info.departedPeers() > 0,
                 info.attempts().first(),
@@ -193,6 +202,15 @@ public final class BootstrapMonitor {
     }
 
     private void onListed(Bootstrap.Listing listing, boolean listedAsReady) {
+        if (!listing.isIdle()) {
+            reload = CompletableFuture.failedFuture(new CancellationException());
+        } else if (reload.isCompletedExceptionally()
+                && stage.get() == Stage.WAITING
+                && !ports.isRefused().getAsBoolean()
+                && ports.states().get().all(SyncView::hasStoredCopy)) {
+            reload = CompletableFuture.allOf(
+                    DurableStates.NAMES.stream().map(ports.reconcile()).toArray(CompletableFuture<?>[]::new));
+        }
         bootstrap = bootstrap.after(listing, ports.loop().now());
         if (listedAsReady) {
             stage.compareAndSet(Stage.TENTATIVE, Stage.READY);

@@ -101,7 +101,7 @@ class LivenessTests {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {6, 11, 116, 134, 142, 169, 606, 925, 3178, 5126, 5636})
+    @ValueSource(longs = {6, 11, 116, 134, 142, 169, 606, 925, 1207, 3178, 4309, 4856, 5126, 5636})
     void seedThatOnceFailedPasses(long seed) {
         assertThat(Seed.play(seed, Situation.ORDINARY, line -> {}).failure()).isNull();
     }
