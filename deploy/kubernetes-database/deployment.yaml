@@ -1,4 +1,5 @@
 # An ordinary Deployment of a Spring Boot application. The comments mark what the cluster adds.
+# A cluster that runs without the database must first enable it with its present manifests, or this rollout loses its data.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -22,8 +22,6 @@ spec:
         # For the headless services. Not in the selector above, which cannot be changed once the workload exists.
         barrel-p2p.example.org/node: "true"
       annotations:
-        p2p-peers-service: barrel-p2p-peers
-        p2p-ready-service: barrel-p2p-ready
         prometheus.io/scrape: "true"
         prometheus.io/path: /actuator/prometheus
         prometheus.io/port: "8080"
@@ -56,9 +54,7 @@ spec:
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
             - name: BARREL_P2P_DISCOVERY_DNS_NAMES
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.annotations['p2p-peers-service']
+              value: barrel-p2p-peers
             # The node looks for this address in the answers of DNS.
             - name: BARREL_P2P_ADVERTISEADDRESS
               valueFrom:
@@ -72,9 +68,7 @@ spec:
             # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
             # like a service without ready pods, and can lose data.
             - name: BARREL_P2P_HEALTH_READYDNSNAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.annotations['p2p-ready-service']
+              value: barrel-p2p-ready
             # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
             # network partition, both sides then accept writes.
             - name: BARREL_P2P_HEALTH_ISOLATED

@@ -1,8 +1,7 @@
-# Tells Kustomize which annotations name a service, so that they follow a namePrefix or nameSuffix. It cannot address one
-# environment variable, and would rename every value that equals the name of some service.
+# Lets the DNS names in the pods' environment follow a namePrefix or nameSuffix. Kustomize then renames every value of a variable
+# that is exactly the name of one of your services, so do not name the cluster or the application like a service there.
 nameReference:
   - kind: Service
     version: v1
     fieldSpecs:
-      - path: spec/template/metadata/annotations/p2p-peers-service
-      - path: spec/template/metadata/annotations/p2p-ready-service
+      - path: spec/template/spec/containers/env/value

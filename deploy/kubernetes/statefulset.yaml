@@ -17,7 +17,6 @@ spec:
       labels:
         app.kubernetes.io/name: barrel-p2p
       annotations:
-        p2p-peers-service: barrel-p2p-peers
         prometheus.io/scrape: "true"
         prometheus.io/path: /actuator/prometheus
         prometheus.io/port: "8080"
@@ -54,9 +53,7 @@ spec:
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
             - name: BARREL_P2P_DISCOVERY_DNS_NAMES
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.annotations['p2p-peers-service']
+              value: barrel-p2p-peers
           envFrom:
             - secretRef:
                 name: barrel-p2p-cookie

@@ -167,7 +167,7 @@ class DeployToolsIT {
                 directory.resolve("kustomization.yaml"), "{namePrefix: prod-, resources: [kubernetes-deployment]}");
 
         assertThat(Command.of("kubectl", "kustomize").directory(directory).succeed())
-                .contains("p2p-peers-service: prod-barrel-p2p-peers", "p2p-ready-service: prod-barrel-p2p-ready");
+                .contains("value: prod-barrel-p2p-peers", "value: prod-barrel-p2p-ready");
     }
 
     /** How compose is called here; skips the test where there is none that knows files without a version. */

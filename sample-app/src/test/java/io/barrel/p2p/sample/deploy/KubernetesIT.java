@@ -108,9 +108,7 @@ class KubernetesIT {
         awaitProbes(first, 200, 200, 200);
 
         Container next = start(
-                image,
-                name(1),
-                Host.make(dns, List.of(name(0), name(1)), PEERS).get(1));
+                image, name(1), Host.make(dns, List.of(name(0), name(1)), PEERS).get(1));
         await().atMost(PROCESS_TIMEOUT).until(() -> {
             assertThat(probes(first)).containsExactly(200, 200, 200);
             return probes(next).equals(List.of(200, 200, 200));

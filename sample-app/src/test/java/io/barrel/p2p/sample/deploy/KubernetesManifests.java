@@ -154,14 +154,10 @@ final class KubernetesManifests {
         return environment;
     }
 
-    private String field(String path, String address) {
+    private static String field(String path, String address) {
         if (path.equals("status.podIP")) {
             return address;
         }
-        return template().getMetadata().getAnnotations().entrySet().stream()
-                .filter(annotation -> path.equals("metadata.annotations['" + annotation.getKey() + "']"))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no value for " + path));
+        throw new AssertionError("no value for " + path);
     }
 }
