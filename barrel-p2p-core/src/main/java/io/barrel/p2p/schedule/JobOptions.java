@@ -27,6 +27,7 @@ public final class JobOptions {
     private final @Nullable Duration timeout;
     private final Duration initialDelay;
     private final Guarantee guarantee;
+    private final RetryBackoff backoff;
 
     private JobOptions(Builder from) {
         this.missed = from.missed;
@@ -35,6 +36,7 @@ public final class JobOptions {
         this.timeout = from.timeout;
         this.initialDelay = from.initialDelay;
         this.guarantee = from.guarantee;
+        this.backoff = from.backoff;
     }
 
     /** Starts with the defaults. */
@@ -82,6 +84,17 @@ public final class JobOptions {
         return guarantee;
     }
 
+    /** The delays between attempts. */
+    public RetryBackoff backoff() {
+        return backoff;
+    }
+
+    static void checkDuration(String name, @Nullable Duration value) {
+        if (value != null && (value.compareTo(MIN_DURATION) < 0 || value.compareTo(MAX_DURATION) > 0)) {
+            throw new IllegalArgumentException(name + " must be from 1 s to 3,650 days, found " + value);
+        }
+    }
+
     @Override
     public boolean equals(@Nullable Object object) {
         return object instanceof JobOptions other
@@ -90,12 +103,13 @@ public final class JobOptions {
                 && attempts == other.attempts
                 && Objects.equals(timeout, other.timeout)
                 && initialDelay.equals(other.initialDelay)
-                && guarantee == other.guarantee;
+                && guarantee == other.guarantee
+                && backoff.equals(other.backoff);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(missed, notLaterThan, attempts, timeout, initialDelay, guarantee);
+        return Objects.hash(missed, notLaterThan, attempts, timeout, initialDelay, guarantee, backoff);
     }
 
     @Override
@@ -103,7 +117,8 @@ public final class JobOptions {
         return "missed: " + missed + ", not later than: " + (notLaterThan == null ? "any time" : notLaterThan)
                 + ", attempts: " + attempts + (timeout == null ? "" : ", timeout: " + timeout)
                 + (initialDelay.isZero() ? "" : ", initial delay: " + initialDelay)
-                + (guarantee == Guarantee.BEST_EFFORT ? "" : ", guarantee: " + guarantee);
+                + (guarantee == Guarantee.BEST_EFFORT ? "" : ", guarantee: " + guarantee)
+                + (backoff.equals(RetryBackoff.DEFAULT) ? "" : ", backoff: " + backoff);
     }
 
     /** Builds {@link JobOptions}. Not thread-safe. */
@@ -115,6 +130,7 @@ public final class JobOptions {
         private @Nullable Duration timeout;
         private Duration initialDelay = Duration.ZERO;
         private Guarantee guarantee = Guarantee.BEST_EFFORT;
+        private RetryBackoff backoff = RetryBackoff.DEFAULT;
 
         private Builder() {}
 
@@ -130,13 +146,15 @@ public final class JobOptions {
             return this;
         }
 
-        /**
-         * Sets {@link JobOptions#attempts}, 1 to {@value #MAX_ATTEMPTS}; 10 if not set. The second attempt follows
-         * after 1 s. The backoff doubles with each further one, up to 10 min, and up to the time between two ticks
-         * unless missed ticks are {@link Missed#ALL} run.
-         */
+        /** Sets {@link JobOptions#attempts}, 1 to {@value #MAX_ATTEMPTS}; 10 if not set. */
         public Builder attempts(int attempts) {
             this.attempts = attempts;
+            return this;
+        }
+
+        /** Sets {@link JobOptions#backoff}; {@link RetryBackoff#DEFAULT} if not set. Each node applies its own. */
+        public Builder backoff(RetryBackoff backoff) {
+            this.backoff = Objects.requireNonNull(backoff, "backoff");
             return this;
         }
 
@@ -181,14 +199,8 @@ public final class JobOptions {
                 throw new IllegalArgumentException(
                         "attempts must be from 1 to " + MAX_ATTEMPTS + ", found " + attempts);
             }
-            if (notLaterThan != null
-                    && (notLaterThan.compareTo(MIN_DURATION) < 0 || notLaterThan.compareTo(MAX_DURATION) > 0)) {
-                throw new IllegalArgumentException(
-                        "notLaterThan must be from 1 s to 3,650 days, found " + notLaterThan);
-            }
-            if (timeout != null && (timeout.compareTo(MIN_DURATION) < 0 || timeout.compareTo(MAX_DURATION) > 0)) {
-                throw new IllegalArgumentException("timeout must be from 1 s to 3,650 days, found " + timeout);
-            }
+            checkDuration("notLaterThan", notLaterThan);
+            checkDuration("timeout", timeout);
             if (initialDelay.isNegative() || initialDelay.compareTo(MAX_INITIAL_DELAY) > 0) {
                 throw new IllegalArgumentException("initialDelay must be from 0 to 1 day, found " + initialDelay);
             }

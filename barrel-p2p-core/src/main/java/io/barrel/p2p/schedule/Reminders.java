@@ -123,6 +123,20 @@ public interface Reminders {
     }
 
     /**
+     * As {@link #handle(String, Job)}, with a timeout, a concurrency limit or a backoff.
+     *
+     * @throws UnsupportedOperationException if an implementation of the application does not override this method, and
+     *     the options have more than a timeout
+     */
+    default Subscription handle(String topic, HandlerOptions options, Job handler) {
+        if (options.concurrency() != Integer.MAX_VALUE || !options.backoff().equals(RetryBackoff.DEFAULT)) {
+            throw new UnsupportedOperationException(getClass() + " must override handle(topic, options, handler)");
+        }
+        Duration timeout = options.timeout();
+        return timeout == null ? handle(topic, handler) : handle(topic, timeout, handler);
+    }
+
+    /**
      * Lets this node read recurrences of another kind than {@link Recurrence#every}, for reminders that repeat.
      *
      * @param kind what their {@linkplain Recurrence#text text} begins with, before a colon

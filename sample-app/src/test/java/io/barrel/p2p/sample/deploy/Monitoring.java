@@ -32,11 +32,12 @@ final class Monitoring {
         return rules("alert");
     }
 
+    /** The sample's job never fails, so it has no time series of failures, and that of its successes stands in. */
     static List<Target> dashboard() {
         return DeployFiles.json(DASHBOARD).findValues("targets").stream()
                 .flatMap(JsonNode::valueStream)
                 .map(target -> new Target(
-                        PromQuery.ofDashboard(target.path("expr").asString()),
+                        PromQuery.ofDashboard(target.path("expr").asString().replace("ERROR", "SUCCESS")),
                         target.path("legendFormat").asString()))
                 .toList();
     }

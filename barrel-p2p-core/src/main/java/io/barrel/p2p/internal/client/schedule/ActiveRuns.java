@@ -22,6 +22,7 @@ final class ActiveRuns {
     private final String logPrefix;
     private final String key;
     private final Map<Key, Active> runs = new ConcurrentHashMap<>();
+    private volatile RunObserver observer = RunObserver.NONE;
 
     /**
      * Identifies a run.
@@ -64,6 +65,10 @@ final class ActiveRuns {
         this.key = key;
     }
 
+    void observeWith(RunObserver newObserver) {
+        observer = newObserver;
+    }
+
     /**
      * Submits application code to the executor.
      *
@@ -88,10 +93,9 @@ final class ActiveRuns {
         }
         Active run = new Active(occurrence, new InterruptibleRun(), lease);
         runs.put(key, run);
-        InterruptibleRun.Work work = () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted));
-        Supplier<RunResult> logged = () -> run.work().run(work, (end, cause) -> logEnd(key, occurrence, end, cause));
+        Supplier<RunResult> work = () -> runObserved(key, occurrence, job, run.work());
         Runnable task = () -> {
-            RunResult result = lease.isHeld().getAsBoolean() ? meters.measure(occurrence, logged) : RunResult.REQUEUED;
+            RunResult result = lease.isHeld().getAsBoolean() ? meters.measure(occurrence, work) : RunResult.REQUEUED;
             runs.remove(key, run);
             finish.accept(result);
         };
@@ -103,6 +107,28 @@ final class ActiveRuns {
                 finish.accept(RunResult.REQUEUED);
             }
         });
+    }
+
+    /** Whatever the observer throws is caught, because a run without a result would never end. */
+    private RunResult runObserved(Key key, Occurrence occurrence, Job job, InterruptibleRun run) {
+        RunObserver.Scope scope = RunObserver.Scope.NONE;
+        try {
+            scope = observer.open(job, occurrence);
+        } catch (Throwable e) {
+            logUnobserved(key, occurrence, e);
+        }
+        InterruptibleRun.Work work = () -> job.run(occurrence.watchedBy(run::wasInterrupted));
+        RunResult result = run.run(work, (end, cause) -> logEnd(key, occurrence, end, cause));
+        try {
+            scope.close(result, run.failure());
+        } catch (Throwable e) {
+            logUnobserved(key, occurrence, e);
+        }
+        return result;
+    }
+
+    private void logUnobserved(Key key, Occurrence occurrence, Throwable failure) {
+        withSubject(key, log.atWarn()).setCause(failure).log("{} {} could not be observed", logPrefix, occurrence);
     }
 
     private void logEnd(Key key, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {
@@ -130,9 +156,12 @@ final class ActiveRuns {
     /** Applies a watchdog action to a run, if it is still in progress. */
     void intervene(Key key, WatchdogAction action) {
         Active run = runs.get(key);
-        if (run == null) {
-            return;
+        if (run != null) {
+            run.work().inLoggingContext(() -> intervene(key, run, action));
         }
+    }
+
+    private void intervene(Key key, Active run, WatchdogAction action) {
         switch (action.kind()) {
             case WARN ->
                 overrun(key, run, log.atWarn())

@@ -65,7 +65,8 @@ final class DeclaredJob implements ScheduledJob {
                 definition,
                 options.timeoutMillis(),
                 options.initialDelay().toMillis(),
-                isExclusive());
+                isExclusive(),
+                options.backoff());
     }
 
     boolean isExclusive() {

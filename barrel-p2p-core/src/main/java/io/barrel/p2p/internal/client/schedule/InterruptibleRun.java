@@ -1,8 +1,11 @@
 package io.barrel.p2p.internal.client.schedule;
 
 import io.barrel.p2p.internal.state.task.RunResult;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 
 /** One run of application code, which other threads may interrupt, even before it has started. */
 final class InterruptibleRun {
@@ -16,6 +19,8 @@ final class InterruptibleRun {
     private @Nullable RunResult interruptResult;
 
     private volatile boolean overrunning;
+    private volatile @Nullable Map<String, String> loggingContext;
+    private @Nullable Throwable failure;
 
     /** What is run. */
     interface Work {
@@ -29,8 +34,8 @@ final class InterruptibleRun {
      * @param failed called if it did not succeed, with what it threw, if anything
      */
     RunResult run(Work work, BiConsumer<RunResult, @Nullable Throwable> failed) {
-        Throwable failure = null;
         try {
+            loggingContext = MDC.getCopyOfContextMap();
             if (begin()) {
                 work.run();
             }
@@ -44,13 +49,12 @@ final class InterruptibleRun {
             return RunResult.NOT_STARTED;
         }
         if (result.kind() != RunResult.Kind.DONE) {
-            reportFailure(failed, result, failure);
+            reportFailure(failed, result);
         }
         return result;
     }
 
-    private static void reportFailure(
-            BiConsumer<RunResult, @Nullable Throwable> failed, RunResult result, @Nullable Throwable failure) {
+    private void reportFailure(BiConsumer<RunResult, @Nullable Throwable> failed, RunResult result) {
         try {
             failed.accept(result, failure);
         } catch (RuntimeException | LinkageError e) {
@@ -63,14 +67,14 @@ final class InterruptibleRun {
         return interruptResult == null;
     }
 
-    private synchronized RunResult end(@Nullable RunResult failure) {
+    private synchronized RunResult end(@Nullable RunResult failed) {
         runner = null;
         // Clears the flag: the thread runs something else later.
         boolean flagged = Thread.interrupted();
         if (interruptResult != null) {
             return interruptResult;
         }
-        return failure != null ? failure : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
+        return failed != null ? failed : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
     }
 
     /** Interrupts the work. The first result that is given here is that of the run. */
@@ -88,6 +92,23 @@ final class InterruptibleRun {
     /** The thread that is in the application code; null if none is. */
     synchronized @Nullable Thread thread() {
         return runner;
+    }
+
+    /** What the work threw; null if nothing. For the thread that has called {@link #run}. */
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    /** Logs on another thread with the MDC that the run began with, which has its trace id. */
+    void inLoggingContext(Runnable logging) {
+        Map<String, String> own = MDC.getCopyOfContextMap();
+        Objects.requireNonNullElse(loggingContext, Map.<String, String>of()).forEach(MDC::put);
+        try {
+            logging.run();
+        } finally {
+            MDC.setContextMap(Objects.requireNonNullElse(own, Map.of()));
+        }
     }
 
     /** Marks the run as taking too long. */

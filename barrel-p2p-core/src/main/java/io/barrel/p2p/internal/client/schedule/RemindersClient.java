@@ -36,9 +36,9 @@ import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.Cancelled;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOperationException;
-import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.NotCopiedException;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Recurrence;
@@ -333,27 +333,21 @@ public final class RemindersClient implements Reminders, Capability {
 
     @Override
     public Subscription handle(String topic, Job handler) {
-        return handle(topic, new TopicHandler(handler, 0));
+        return handle(topic, HandlerOptions.DEFAULT, handler);
     }
 
     @Override
     public Subscription handle(String topic, Duration timeout, Job handler) {
-        return handle(
-                topic,
-                new TopicHandler(
-                        handler, JobOptions.builder().timeout(timeout).build().timeoutMillis()));
+        return handle(topic, HandlerOptions.builder().timeout(timeout).build(), handler);
     }
 
-    /** Makes {@link #handle} leave its topic to other nodes. */
-    public void disableHandlers() {
-        handles = false;
-    }
-
-    private Subscription handle(String topic, TopicHandler handled) {
+    @Override
+    public Subscription handle(String topic, HandlerOptions options, Job handler) {
         ReminderNames.check(topic);
         if (!handles) {
             return () -> {};
         }
+        TopicHandler handled = new TopicHandler(handler, options);
         if (topics.putIfAbsent(topic, handled) != null) {
             throw new IllegalArgumentException("This node already handles the topic " + topic);
         }
@@ -363,6 +357,16 @@ public final class RemindersClient implements Reminders, Capability {
                 submit(new ReminderCommand.Quit(topic));
             }
         };
+    }
+
+    /** Makes {@link #handle} leave its topic to other nodes. */
+    public void disableHandlers() {
+        handles = false;
+    }
+
+    /** Sets what observes the runs that begin from now on. */
+    public void observeWith(RunObserver observer) {
+        activeRuns.observeWith(observer);
     }
 
     @Override
@@ -444,7 +448,7 @@ public final class RemindersClient implements Reminders, Capability {
 
     private void announce(String topic, TopicHandler handled) {
         if (!paused) {
-            submit(new ReminderCommand.Handle(topic, handled.timeoutMillis));
+            submit(new ReminderCommand.Handle(topic, handled.options));
         }
     }
 

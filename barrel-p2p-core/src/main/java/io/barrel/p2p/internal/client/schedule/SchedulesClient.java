@@ -275,6 +275,11 @@ public final class SchedulesClient implements Schedules, Capability {
         }
     }
 
+    /** Sets what observes the runs that begin from now on. */
+    public void observeWith(RunObserver observer) {
+        activeRuns.observeWith(observer);
+    }
+
     /** Sets the executor that runs jobs from now on. */
     public void runOn(Executor newExecutor) {
         executor = newExecutor;

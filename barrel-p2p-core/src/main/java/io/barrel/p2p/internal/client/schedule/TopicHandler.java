@@ -4,7 +4,9 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.state.reminder.ReminderView;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Job;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,17 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class TopicHandler {
 
     final Job handler;
-
-    /** For reminders without their own timeout; 0 for none. */
-    final long timeoutMillis;
+    final HandlerOptions options;
 
     /** The latest reminder whose recurrence has failed here, until it succeeds. */
     volatile @Nullable FailedPlan failedPlan;
 
     record FailedPlan(String reminder, String recurrence, Throwable failure) {}
 
-    TopicHandler(Job handler, long timeoutMillis) {
-        this.timeoutMillis = timeoutMillis;
+    TopicHandler(Job handler, HandlerOptions options) {
+        this.options = Objects.requireNonNull(options, "options");
         this.handler = handler;
     }
 

@@ -109,6 +109,7 @@ public final class JobScheduler {
             return added;
         });
         job.timeoutMillis = declare.timeoutMillis();
+        job.backoff = declare.backoff();
         if (!job.definition.equals(definition)) {
             job.definition = definition;
             job.reconciled = false;

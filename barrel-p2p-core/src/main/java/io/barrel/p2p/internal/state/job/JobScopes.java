@@ -10,7 +10,6 @@ import io.barrel.p2p.internal.state.scope.NodeNames;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.RunOwner;
-import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.scope.Scope;
@@ -177,7 +176,7 @@ public final class JobScopes {
         JobState state = entry.state();
         RunOwner runner = state == null ? null : state.runner();
         if (state != null && runner != null) {
-            ReplicaEntry ended = ScheduleCodec.encode(entry, state.ended(runner, RunResult.REQUEUED, wall()));
+            ReplicaEntry ended = ScheduleCodec.encode(entry, state.requeued(wall()));
             writes.accept(nextStep(JobScopeCodec.withScope(ended, other.key(), writerScope(other))));
         }
     }

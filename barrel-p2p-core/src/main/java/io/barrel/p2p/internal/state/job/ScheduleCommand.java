@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,12 @@ public sealed interface ScheduleCommand extends StateCommand {
 
     /** This node has a job, with options that other nodes need not share; 0 for none. */
     record Declare(
-            String job, TaskDefinition definition, long timeoutMillis, long initialDelayMillis, boolean exclusive)
+            String job,
+            TaskDefinition definition,
+            long timeoutMillis,
+            long initialDelayMillis,
+            boolean exclusive,
+            RetryBackoff backoff)
             implements ScheduleCommand {}
 
     /** This node has acquired or lost the lease of a job's or a topic's group. */

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.HandlerOptions;
 import org.jspecify.annotations.Nullable;
 
 /** A command to this node about reminders. Times are in milliseconds since 1970. */
@@ -14,8 +15,8 @@ public sealed interface ReminderCommand extends StateCommand {
     /** The topic of the reminder. */
     String topic();
 
-    /** This node has a handler for the topic, with a timeout for reminders without their own; 0 for none. */
-    record Handle(String topic, long timeoutMillis) implements ReminderCommand {}
+    /** This node has a handler for the topic. */
+    record Handle(String topic, HandlerOptions options) implements ReminderCommand {}
 
     /** Interrupts the handler of a reminder, on whichever node it runs. */
     record Interrupt(String topic, String name) implements ReminderCommand {}

@@ -19,6 +19,7 @@ import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
 import io.barrel.p2p.internal.state.task.TaskRunner;
 import io.barrel.p2p.internal.state.task.UnattendedDetector;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.ReminderFailed;
 import io.barrel.p2p.schedule.Reminders;
@@ -65,8 +66,8 @@ public final class ReminderScheduler {
     private boolean retiring;
     private boolean suspended;
 
-    /** The topics for which this node has a handler, and its timeout in milliseconds. */
-    private final Map<String, Long> handled = new TreeMap<>();
+    /** The topics for which this node has a handler, and its options. */
+    private final Map<String, HandlerOptions> handled = new TreeMap<>();
 
     /** Progress that a new revision has replaced, to be put back at the next review. */
     private final List<Restored> restored = new ArrayList<>();
@@ -240,7 +241,7 @@ public final class ReminderScheduler {
         if (suspended) {
             topics.values().forEach(ReminderTopic::quit);
         } else if (!retiring) {
-            handled.forEach((name, timeout) -> topic(name).handle(timeout));
+            handled.forEach((name, options) -> topic(name).handle(options));
         }
     }
 
@@ -280,9 +281,9 @@ public final class ReminderScheduler {
         }
         ReminderTopic topic = topic(command.topic());
         if (command instanceof ReminderCommand.Handle handle) {
-            handled.put(command.topic(), handle.timeoutMillis());
+            handled.put(command.topic(), handle.options());
             if (!retiring && !suspended) {
-                topic.handle(handle.timeoutMillis());
+                topic.handle(handle.options());
             }
         } else if (command instanceof ReminderCommand.Quit) {
             handled.remove(command.topic());
@@ -344,7 +345,12 @@ public final class ReminderScheduler {
         for (ReminderTopic topic : topics.values()) {
             left -= topic.review(left);
         }
-        List<String> busy = new ArrayList<>(topics.keySet());
+        List<String> busy = new ArrayList<>();
+        topics.forEach((name, topic) -> {
+            if (topic.taskRunner().canResume()) {
+                busy.add(name);
+            }
+        });
         busy.sort(Comparator.comparingInt(
                         (String name) -> topic(name).taskRunner().runningCount())
                 .thenComparing(name -> name.compareTo(lastServed) <= 0));

@@ -21,8 +21,11 @@ import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
 import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskRunner;
 import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -93,6 +96,7 @@ public final class ReminderTopic {
     private boolean leaseWanted;
     private boolean leased;
     private long timeoutMillis;
+    private RetryBackoff backoff = RetryBackoff.DEFAULT;
     private long now;
 
     /** How many reminders are pending or running. */
@@ -186,9 +190,12 @@ public final class ReminderTopic {
         return handled || pending > 0;
     }
 
-    /** This node has a handler, with a timeout for reminders without their own; 0 for none. */
-    void handle(long handlerTimeoutMillis) {
-        timeoutMillis = handlerTimeoutMillis;
+    /** This node has a handler. */
+    void handle(HandlerOptions handler) {
+        Duration timeout = handler.timeout();
+        timeoutMillis = timeout == null ? 0 : timeout.toMillis();
+        backoff = handler.backoff();
+        runs.setConcurrency(handler.concurrency());
         if (!handled) {
             handled = true;
             fit = true;
@@ -413,6 +420,7 @@ public final class ReminderTopic {
     private void runIfDue(DueReminder task, JobState state) {
         task.definition = state.definition();
         task.timeoutMillis = task.definition.timeoutMillis() == 0 ? timeoutMillis : task.definition.timeoutMillis();
+        task.backoff = backoff;
         task.lacksLease = ports.alwaysLeased() && !leased;
         long since = heldSince[task.seat];
         boolean isHeld = since != Long.MAX_VALUE;
@@ -442,7 +450,7 @@ public final class ReminderTopic {
 
     /** When {@link #review} is to be called next, by the monotonic clock. */
     long nextReviewAt() {
-        if (!changed.isEmpty() || unreviewed.hasNext()) {
+        if (!changed.isEmpty() || unreviewed.hasNext() || taskRunner.canResume()) {
             return now;
         }
         long first = upcoming.nextDeadline();

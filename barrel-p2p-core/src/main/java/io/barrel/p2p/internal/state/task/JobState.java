@@ -1,9 +1,10 @@
 package io.barrel.p2p.internal.state.task;
 
-import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,11 @@ public record JobState(
     /** An occurrence is abandoned after this many nodes have died running it: the job itself may be the cause. */
     static final int MAX_DEATHS = 3;
 
-    /** The longest time between two attempts. */
-    static final long MAX_RETRY_MILLIS = 600_000;
+    /** The longest time between two attempts, unless the backoff has its own. */
+    static final long MAX_RETRY_MILLIS = RetryBackoff.DEFAULT_MAX_DELAY.toMillis();
 
-    private static final Backoff RETRY = new Backoff(1_000, MAX_RETRY_MILLIS);
+    /** The time after which a run that could not start is repeated. */
+    private static final long NOT_STARTED_MILLIS = 1_000;
 
     /** A run is not reported before this time, however close its ticks are. */
     private static final long MIN_LIMIT_MILLIS = 5_000;
@@ -227,6 +229,15 @@ public record JobState(
                 : null;
     }
 
+    /**
+     * Whether a clock that was ahead has set the time of the retry: it is far off, and follows no failure in the past.
+     *
+     * @param latest the latest time that a correct clock can show now
+     */
+    boolean isRetryFromTheFuture(long latest) {
+        return due() > latest + MAX_RETRY_MILLIS && (last == null || failedAt() == null || last.endedAt() > latest);
+    }
+
     /** How long the run that is in progress may take: its timeout, or else the time from its tick to the next. */
     long limitMillis() {
         if (attempt.timeoutMillis() != 0) {
@@ -337,26 +348,25 @@ public record JobState(
     }
 
     /** The run has ended. */
-    public JobState ended(RunOwner by, RunResult result, long now) {
+    public JobState ended(RunOwner by, RunResult result, RetryBackoff backoff, long now) {
         return switch (result.kind()) {
             case DONE -> next(run(by, now, "", false), failure);
-            case REQUEUED ->
-                withRetry(
-                        Math.max(0, occurrence.attempt() - 1),
-                        occurrence.deaths(),
-                        result.equals(RunResult.NOT_STARTED) ? now + RETRY.firstMillis() : now,
-                        last,
-                        failure);
+            case REQUEUED -> requeued(result.equals(RunResult.NOT_STARTED) ? now + NOT_STARTED_MILLIS : now);
             case FAILED -> {
                 if (occurrence.attempt() >= definition.attempts()) {
                     yield abandoned(by, result.error(), now);
                 }
                 JobRun failed = run(by, now, result.error(), false);
                 // An operator's request lifts a pause for one attempt only.
-                yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(), failed, failed)
+                yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(backoff), failed, failed)
                         .with(control.paused() ? control.withRequested(0) : control);
             }
         };
+    }
+
+    /** The run does not count as an attempt, and is repeated at that time. */
+    public JobState requeued(long at) {
+        return withRetry(Math.max(0, occurrence.attempt() - 1), occurrence.deaths(), at, last, failure);
     }
 
     /** The node that ran it is gone. */
@@ -406,12 +416,16 @@ public record JobState(
                 definition, previous, same, null, at, totalMissed, newLast, newFailure, control, AttemptState.NONE);
     }
 
+    private long retryMillis(RetryBackoff backoff) {
+        long first = backoff.delay().toMillis();
+        long grown = Math.round(first * StrictMath.pow(backoff.multiplier(), occurrence.attempt() - 1));
+        Duration max = backoff.maxDelay();
+        return Math.max(first, Math.min(grown, max == null ? defaultMaxRetryMillis() : max.toMillis()));
+    }
+
     /** Later ticks wait for the retries. Unless all missed ticks run, the backoff is capped at the tick interval. */
-    private long retryMillis() {
-        long pause = RETRY.delay(occurrence.attempt() - 1);
+    private long defaultMaxRetryMillis() {
         long period = occurrence.following() - occurrence.scheduledFor();
-        return period <= 0 || definition.missed() == Missed.ALL
-                ? pause
-                : Math.min(pause, Math.max(period, RETRY.firstMillis()));
+        return period <= 0 || definition.missed() == Missed.ALL ? MAX_RETRY_MILLIS : Math.min(period, MAX_RETRY_MILLIS);
     }
 }

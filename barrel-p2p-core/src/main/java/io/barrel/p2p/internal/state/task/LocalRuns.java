@@ -20,6 +20,7 @@ public final class LocalRuns {
     private final Map<String, TaskRun> last = new HashMap<>();
     private final Set<String> reserved = new HashSet<>();
     private final Set<String> limited = new HashSet<>();
+    private int concurrency = Integer.MAX_VALUE;
     private int runningCount;
     private int abandoned;
     private int threadsHeld;
@@ -36,6 +37,11 @@ public final class LocalRuns {
     public void setInUse(boolean isUsed) {
         threads.addUsers(Boolean.compare(isUsed, inUse));
         inUse = isUsed;
+    }
+
+    /** Sets how many threads these runs may hold. Runs in progress go on. */
+    public void setConcurrency(int max) {
+        concurrency = max;
     }
 
     private void adjustThreads(String job, int count) {
@@ -61,17 +67,18 @@ public final class LocalRuns {
 
     /** Whether this node has the resource that a job needs, if any, and abandoned runs do not hold all of it. */
     public boolean isFitFor(String job) {
-        return !quotas.limited.areAllAbandoned() || !isLimited(job);
+        return isFit() && (!quotas.limited.areAllAbandoned() || !isLimited(job));
     }
 
-    /** The same for all reminders of the topic. */
+    /** The same for all reminders of the topic, whose concurrency limit abandoned runs can use up too. */
     public boolean isFit() {
-        return !quotas.limited.areAllAbandoned() || !isTopicLimited();
+        return abandoned < concurrency && (!quotas.limited.areAllAbandoned() || !isTopicLimited());
     }
 
     /** Whether the resource is there, but other runs take all of it that runs of this topic may have. */
     boolean isAtLimit() {
         return (topic.equals(ScheduleCodec.JOBS) || isTopicLimited())
+                && threadsHeld < concurrency
                 && quotas.limit.max() > 0
                 && quotas.limited.free(limited.size()) <= 0;
     }
@@ -100,7 +107,7 @@ public final class LocalRuns {
 
     /** How many more can begin. */
     int freeThreads() {
-        int free = threads.free(threadsHeld);
+        int free = Math.min(threads.free(threadsHeld), concurrency - threadsHeld);
         return isTopicLimited() ? Math.min(free, quotas.limited.free(limited.size())) : free;
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.task;
 
+import io.barrel.p2p.schedule.RetryBackoff;
 import org.jspecify.annotations.Nullable;
 
 /** The local scheduling state of a job or a reminder that this node may have to run. On the loop. */
@@ -10,6 +11,9 @@ public class LocalTask {
 
     /** After how long a run on this node is interrupted, in milliseconds; 0 for never. */
     public long timeoutMillis;
+
+    /** The delays after attempts that fail on this node. */
+    public RetryBackoff backoff = RetryBackoff.DEFAULT;
 
     /** Whether this node has the seat that decides who runs it. */
     public boolean held;

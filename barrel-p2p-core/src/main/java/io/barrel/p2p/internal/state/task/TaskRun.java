@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.task;
 
+import io.barrel.p2p.schedule.RetryBackoff;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +42,15 @@ final class TaskRun {
     private final int attempt;
     private final long startedAt;
     private final boolean hasTimeout;
+    private final RetryBackoff backoff;
 
     private State state = State.RUNNING;
     private long deadline;
     private RunResult result = RunResult.REQUEUED;
 
     /** Starts the attempt that the replicated state shows as running. */
-    TaskRun(JobState started, long now) {
+    TaskRun(JobState started, RetryBackoff backoff, long now) {
+        this.backoff = backoff;
         this.scheduledFor = started.occurrence().scheduledFor();
         this.attempt = started.occurrence().attempt();
         this.startedAt = now;
@@ -57,6 +60,11 @@ final class TaskRun {
 
     State state() {
         return state;
+    }
+
+    /** What applies if it fails, even if its job or handler was closed meanwhile. */
+    RetryBackoff backoff() {
+        return backoff;
     }
 
     /** When {@link #check} is to be called next. */

@@ -88,6 +88,7 @@ public final class TaskRunner {
     /** This node got or lost the seat. */
     public void onSeatChanged(LocalTask task, boolean held) {
         task.held = held;
+        waiting.remove(task.name);
         task.missingSince = Long.MAX_VALUE;
         clearPendingPlan(task);
     }
@@ -145,6 +146,13 @@ public final class TaskRunner {
         return Objects.requireNonNull(running.runner());
     }
 
+    /** Whether {@link #pollWaiting} has a task, as when the last one that it returned was skipped. */
+    public boolean canResume() {
+        return !waiting.isEmpty()
+                && runs.freeThreads() > 0
+                && waiting.keySet().stream().anyMatch(runs::hasCapacityFor);
+    }
+
     /** Removes and returns the waiting tasks for which there is a thread now. */
     public Set<String> pollWaiting() {
         Set<String> taken = new LinkedHashSet<>();
@@ -190,11 +198,11 @@ public final class TaskRunner {
         if (run == null
                 || !run.is(state.occurrence().scheduledFor(), state.occurrence().attempt())) {
             // The entry shows a run that this node does not have.
-            complete(name, state, RunResult.REQUEUED);
+            complete(name, state.requeued(wall()));
         } else if (run.isActive()) {
             refresh(name, state);
         } else {
-            complete(name, state, run.result());
+            complete(name, state.ended(runner(state), run.result(), run.backoff(), wall()));
         }
     }
 
@@ -215,8 +223,8 @@ public final class TaskRunner {
         outputs.accept(new StateOutput.Notify(new TaskNotice.Intervene(table.topic(), name, action)));
     }
 
-    private void complete(String name, JobState state, RunResult result) {
-        table.update(name, failover.afterLocalRun(name, state.ended(runner(state), result, wall())));
+    private void complete(String name, JobState ended) {
+        table.update(name, failover.afterLocalRun(name, ended));
     }
 
     /** Begins an attempt that is assigned to this node. Called while this node takes part, without the seat. */
@@ -337,12 +345,11 @@ public final class TaskRunner {
         refresh(task.name, state);
         long wall = wall();
         boolean elsewhere = failover.isAssignedElsewhere(task.name, state);
-        long due = elsewhere ? state.notBefore() : state.due();
-        // If the time is later than any retry can be, the clock that set it was ahead.
-        boolean isPlausible = state.due() - wall <= JobState.MAX_RETRY_MILLIS + maxSkewMillis;
+        // The assignee may be gone when the backoff ends, so the task is reviewed then in any case.
+        long due = elsewhere && state.due() <= wall ? state.notBefore() : state.due();
         if (state.isBlockedByPause()) {
             // An operator has paused the job.
-        } else if (due > wall && isPlausible) {
+        } else if (due > wall && !state.isRetryFromTheFuture(wall + maxSkewMillis)) {
             task.runsNext = !elsewhere;
             deadlines.add(task.name, now + Math.min(MAX_REVIEW_MILLIS, due - wall));
         } else {
@@ -480,7 +487,7 @@ public final class TaskRunner {
         }
         task.missingSince = Long.MAX_VALUE;
         JobState started = state.started(self(), task.timeoutMillis);
-        TaskRun run = new TaskRun(started, now);
+        TaskRun run = new TaskRun(started, task.backoff, now);
         runs.begin(task.name, run);
         deadlines.add(task.name, run.deadline());
         table.update(task.name, started);

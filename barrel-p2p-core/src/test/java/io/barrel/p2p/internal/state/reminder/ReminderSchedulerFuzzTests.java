@@ -33,6 +33,7 @@ import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
@@ -87,7 +88,7 @@ class ReminderSchedulerFuzzTests extends FuzzedState {
         String key = topic + "/" + name;
         NodeId peer = NODES.get(1 + random.nextInt(2));
         return switch (random.nextInt(16)) {
-            case 0 -> new StateInput.Execute(new ReminderCommand.Handle(topic, 0));
+            case 0 -> new StateInput.Execute(new ReminderCommand.Handle(topic, HandlerOptions.DEFAULT));
             case 1 -> {
                 if (random.nextInt(4) != 0) {
                     yield lost(topic, name);

@@ -24,6 +24,7 @@ import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersUnattended;
@@ -85,7 +86,7 @@ class ReminderSchedulerTests {
 
     /** Handles a topic alone. */
     private void have(String topic) {
-        submit(new ReminderCommand.Handle(topic, 0));
+        submit(new ReminderCommand.Handle(topic, HandlerOptions.DEFAULT));
         for (int seat = 0; seat < ReminderTopic.SEATS; seat++) {
             handle(new StateInput.Notified(new SeatNotice.Granted("reminder:" + topic, seat, new Fence(1, SELF))));
         }
@@ -168,7 +169,7 @@ class ReminderSchedulerTests {
     @Test
     void retiringNodeTakesNoOtherTopic() {
         handle(new StateInput.Execute(new ScheduleCommand.Retire()));
-        submit(new ReminderCommand.Handle("t", 0));
+        submit(new ReminderCommand.Handle("t", HandlerOptions.DEFAULT));
         assertThat(outputs).noneMatch(StateOutput.SubmitCommand.class::isInstance);
     }
 

@@ -41,6 +41,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -93,8 +94,8 @@ class ScheduleReplicaFuzzTests extends FuzzedState {
         NodeId peer = NODES.get(1 + random.nextInt(2));
         return switch (random.nextInt(14)) {
             case 0 ->
-                new StateInput.Execute(
-                        new ScheduleCommand.Declare(job, DECLARATION, random.nextInt(2) * 5_000L, 0, false));
+                new StateInput.Execute(new ScheduleCommand.Declare(
+                        job, DECLARATION, random.nextInt(2) * 5_000L, 0, false, RetryBackoff.DEFAULT));
             case 1 -> {
                 held.remove(job);
                 yield new StateInput.Execute(new ScheduleCommand.Withdraw(job));

@@ -37,6 +37,7 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -119,7 +120,8 @@ class ScheduleReplicaTests {
     }
 
     private void have(String job) {
-        handle(new StateInput.Execute(new ScheduleCommand.Declare(job, DECLARATION, 0, 0, false)));
+        handle(new StateInput.Execute(
+                new ScheduleCommand.Declare(job, DECLARATION, 0, 0, false, RetryBackoff.DEFAULT)));
         handle(new StateInput.Notified(new SeatNotice.Granted("job:" + job, 0, new Fence(1, SELF))));
     }
 
@@ -183,7 +185,7 @@ class ScheduleReplicaTests {
         have("job");
 
         advance(Duration.ofSeconds(1));
-        receive(other, 1, running.ended(runner, RunResult.DONE, wall()));
+        receive(other, 1, running.ended(runner, RunResult.DONE, RetryBackoff.DEFAULT, wall()));
         advance(Duration.ofSeconds(5));
 
         assertThat(take(TaskNotice.Run.class)).isNull();
@@ -198,7 +200,8 @@ class ScheduleReplicaTests {
                 JobState.newJob(DECLARATION)
                         .planned(TickPlan.of(EACH_MINUTE, JobOptions.DEFAULT, EPOCH - 60_000, EPOCH))
                         .started(new RunOwner(UNKNOWN, 1, EPOCH), 0));
-        handle(new StateInput.Execute(new ScheduleCommand.Declare("job", DECLARATION, 0, 0, false)));
+        handle(new StateInput.Execute(
+                new ScheduleCommand.Declare("job", DECLARATION, 0, 0, false, RetryBackoff.DEFAULT)));
         advance(Duration.ofSeconds(50));
         handle(new StateInput.Notified(new SeatNotice.Granted("job:job", 0, new Fence(1, SELF))));
 

@@ -26,6 +26,7 @@ import io.barrel.p2p.internal.state.reminder.ReminderTopic;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
@@ -153,7 +154,7 @@ class FinishedReminders {
         JobState set = Reminder.in(Duration.ZERO).state(wall);
         JobState done = set.planned(TickPlan.once(set.definition(), wall, 0, wall))
                 .started(runner, 0)
-                .ended(runner, RunResult.DONE, wall);
+                .ended(runner, RunResult.DONE, RetryBackoff.DEFAULT, wall);
         ScheduleEntry entry = new ScheduleEntry(
                 "unpaid",
                 "order-" + number,

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class JobStateTests {
                 .started(NODE, 0);
         List<Long> waits = new ArrayList<>();
         while (state.occurrence().scheduledFor() == TICK) {
-            state = state.ended(NODE, FAILED, TICK);
+            state = state.ended(NODE, FAILED, RetryBackoff.DEFAULT, TICK);
             if (state.isAwaitingRetry()) {
                 waits.add(state.due() - TICK);
                 state = state.started(NODE, 0);
@@ -48,15 +49,15 @@ class JobStateTests {
     void pauseIsNoLongerThanThePeriodIfTicksMayBeMissed() {
         JobState state = started;
         for (int attempt = 1; attempt < 11; attempt++) {
-            state = state.ended(NODE, FAILED, TICK).started(NODE, 0);
+            state = state.ended(NODE, FAILED, RetryBackoff.DEFAULT, TICK).started(NODE, 0);
         }
 
-        assertThat(state.ended(NODE, FAILED, TICK).due()).isEqualTo(TICK + 60_000);
+        assertThat(state.ended(NODE, FAILED, RetryBackoff.DEFAULT, TICK).due()).isEqualTo(TICK + 60_000);
     }
 
     @Test
     void requeuedRunIsRetriedAtOnceAndCountsNoAttempt() {
-        JobState back = started.ended(NODE, RunResult.REQUEUED, TICK + 5);
+        JobState back = started.ended(NODE, RunResult.REQUEUED, RetryBackoff.DEFAULT, TICK + 5);
         assertThat(back.isAwaitingRetry()).isTrue();
         assertThat(back.due()).isEqualTo(TICK + 5);
         assertThat(back.started(NODE, 0).occurrence()).isEqualTo(started.occurrence());
@@ -64,10 +65,11 @@ class JobStateTests {
 
     @Test
     void runEndsWithItsResultOrWithItsNode() {
-        JobState failed = started.ended(NODE, FAILED, TICK + 5);
+        JobState failed = started.ended(NODE, FAILED, RetryBackoff.DEFAULT, TICK + 5);
         assertThat(failed.endedSince(started, TICK + 9)).isNotNull().isEqualTo(failed.last());
         assertThat(failed.started(NODE, 0).endedSince(failed, TICK + 9)).isNull();
-        assertThat(started.ended(NODE, RunResult.REQUEUED, TICK + 5).endedSince(started, TICK + 9))
+        assertThat(started.ended(NODE, RunResult.REQUEUED, RetryBackoff.DEFAULT, TICK + 5)
+                        .endedSince(started, TICK + 9))
                 .isNull();
         JobState elsewhere = started.orphaned(NODE, TICK + 7_000).started(NODE, 0);
         assertThat(elsewhere.endedSince(started, TICK + 7_000)).isNotNull().satisfies(run -> {
@@ -90,18 +92,20 @@ class JobStateTests {
     @Test
     void otherRecurrenceBeginsAfterWhatRunsAndOtherOptionsChangeNoTick() {
         TaskDefinition hourly = new TaskDefinition("every:PT1H", Missed.ONCE, 0, 12);
-        JobState ended = Redefinition.declared(started, hourly, TICK).ended(NODE, RunResult.DONE, TICK + 9);
+        JobState ended = Redefinition.declared(started, hourly, TICK)
+                .ended(NODE, RunResult.DONE, RetryBackoff.DEFAULT, TICK + 9);
         assertThat(ended.due()).as("unknown").isZero();
         assertThat(ended.previous()).isEqualTo(TICK);
         long later = TICK + 10_800_000;
         assertThat(Redefinition.declared(started, hourly, later)
-                        .ended(NODE, RunResult.DONE, later + 9)
+                        .ended(NODE, RunResult.DONE, RetryBackoff.DEFAULT, later + 9)
                         .control()
                         .previousRecurrence())
                 .as("ticks before the change are those of the former recurrence")
                 .isEqualTo(new PreviousRecurrence(
                         "every:PT1M", started.occurrence().following(), later));
-        JobState putBack = Redefinition.declared(started.ended(NODE, RunResult.REQUEUED, TICK + 5), hourly, TICK + 9);
+        JobState putBack = Redefinition.declared(
+                started.ended(NODE, RunResult.REQUEUED, RetryBackoff.DEFAULT, TICK + 5), hourly, TICK + 9);
         assertThat(putBack.isAwaitingRetry()).isTrue();
         assertThat(putBack.occurrence().scheduledFor()).isEqualTo(TICK);
         TaskDefinition patient = new TaskDefinition("every:PT1M", Missed.ALL, 5, 1);

@@ -7,6 +7,7 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +81,7 @@ class ReminderTests {
         JobState state = due(Reminder.in(Duration.ofSeconds(1)));
         assertThat(state.isFinished()).isFalse();
         assertThat(state.started(NODE, 0).isFinished()).isFalse();
-        JobState done = state.started(NODE, 0).ended(NODE, RunResult.DONE, NOW);
+        JobState done = state.started(NODE, 0).ended(NODE, RunResult.DONE, RetryBackoff.DEFAULT, NOW);
         assertThat(done.isFinished()).isTrue();
         assertThat(done.isFailed()).isFalse();
         assertThat(done.firedNow(NOW)).isNull();
@@ -101,7 +102,7 @@ class ReminderTests {
     void failedReminderFiresAgainOnDemandWithTheSameTime() {
         JobState failed = due(Reminder.in(Duration.ofSeconds(1)).attempts(1))
                 .started(NODE, 0)
-                .ended(NODE, FAILED, NOW);
+                .ended(NODE, FAILED, RetryBackoff.DEFAULT, NOW);
         assertThat(failed.isFailed()).isTrue();
         JobState again = failed.firedNow(NOW + 60_000);
         assertThat(again).isNotNull().satisfies(state -> {
@@ -118,7 +119,8 @@ class ReminderTests {
             assertThat(fired.due()).isEqualTo(NOW + 1);
             JobState started = fired.started(NODE, 0);
             assertThat(started.occurrence().scheduledFor()).isEqualTo(state.due());
-            assertThat(started.ended(NODE, RunResult.DONE, NOW + 2).isFinished())
+            assertThat(started.ended(NODE, RunResult.DONE, RetryBackoff.DEFAULT, NOW + 2)
+                            .isFinished())
                     .isTrue();
         });
     }
@@ -130,7 +132,7 @@ class ReminderTests {
         assertThat(fired)
                 .isNotNull()
                 .satisfies(at -> assertThat(at.started(NODE, 0)
-                                .ended(NODE, RunResult.DONE, NOW + 2)
+                                .ended(NODE, RunResult.DONE, RetryBackoff.DEFAULT, NOW + 2)
                                 .due())
                         .isEqualTo(state.due()));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.state.task.TaskRun.State;
 import io.barrel.p2p.internal.state.task.WatchdogAction.Kind;
 import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.wire.NodeId;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,8 @@ class TaskRunTests {
 
     private static TaskRun started(long timeoutMillis) {
         JobState state = JobState.newJob(new TaskDefinition("", Missed.ONCE, 0, 1));
-        return new TaskRun(state.started(new RunOwner(new NodeId("a@test"), 1, 0), timeoutMillis), 0);
+        return new TaskRun(
+                state.started(new RunOwner(new NodeId("a@test"), 1, 0), timeoutMillis), RetryBackoff.DEFAULT, 0);
     }
 
     @Test

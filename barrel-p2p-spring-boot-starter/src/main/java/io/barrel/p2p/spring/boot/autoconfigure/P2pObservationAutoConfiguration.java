@@ -7,13 +7,16 @@ import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedGossip;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedMessaging;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedServiceRegistry;
+import io.barrel.p2p.spring.boot.schedule.P2pTaskObservationConvention;
+import io.barrel.p2p.spring.boot.schedule.TaskObservations;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 
-/** Auto-configuration of observed broadcasts, messages and services in an application with an observation registry. */
+/** Auto-configuration that observes broadcasts, messages, services, jobs and reminders, if there is a registry. */
 @AutoConfiguration(
         before = P2pAutoConfiguration.class,
         afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
@@ -37,5 +40,12 @@ public final class P2pObservationAutoConfiguration {
     @ConditionalOnMissingBean
     ServiceRegistry p2pServiceRegistry(BarrelP2p node, ObservationRegistry registry) {
         return new ObservedServiceRegistry(node.services(), registry);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    TaskObservations p2pTaskObservations(
+            BarrelP2p node, ObservationRegistry registry, ObjectProvider<P2pTaskObservationConvention> convention) {
+        return new TaskObservations(node, registry, convention.getIfAvailable());
     }
 }

@@ -91,6 +91,9 @@ public @interface P2pScheduled {
     /** The maximum number of attempts for a run, 1 to 1,000. */
     int attempts() default 10;
 
+    /** The delays between attempts. Later runs wait for them. */
+    P2pBackoff backoff() default @P2pBackoff;
+
     /**
      * With {@link Guarantee#EXCLUSIVE}, runs never overlap, even in a network partition: a node runs the method only
      * while it holds the job's lease, and interrupts it if the lease ends. A run that ignores its {@link #timeout}

@@ -45,6 +45,16 @@ public @interface ReminderListener {
     String timeout() default "";
 
     /**
+     * How many reminders of the topic may run at once on each node, at least 1; no limit if empty. Further reminders
+     * wait without a thread, and use up no attempt. It adds no threads to {@code barrel.p2p.schedule.threads}.
+     * {@code ${…}} and {@code #{…}} are resolved at start-up.
+     */
+    String concurrency() default "";
+
+    /** The delays between the {@linkplain io.barrel.p2p.schedule.Reminder#attempts attempts} of a reminder. */
+    P2pBackoff backoff() default @P2pBackoff;
+
+    /**
      * Whether the method runs in a transaction that also records its occurrence, as {@link P2pScheduled#exactlyOnce}
      * describes. Needs {@code barrel.p2p.jdbc.enabled=true}.
      *

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminders;
@@ -14,7 +15,6 @@ import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.wire.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
     private record Handler(
             BeanMethod<Occurrence> method,
             Job job,
-            @Nullable Duration timeout,
+            HandlerOptions options,
             @Nullable ConvertedPayload payload) {}
 
     ReminderListenerRegistrar(
@@ -70,9 +70,9 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.");
             }
             BeanMethod<Occurrence> bound = method.bind(arguments.of(method));
-            Job job = MethodJobs.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
-            Duration timeout = ScheduledMethod.timeout(method, annotation.timeout());
-            Handler other = methods.putIfAbsent(topic, new Handler(bound, job, timeout, arguments.payloadOf(method)));
+            Job job = MethodJob.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
+            HandlerOptions options = new TaskAttributes(method).options(annotation);
+            Handler other = methods.putIfAbsent(topic, new Handler(bound, job, options, arguments.payloadOf(method)));
             if (other != null) {
                 throw method.invalid(
                         "handles the topic '" + topic + "', and so does "
@@ -103,12 +103,8 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
     }
 
     private Subscription handle(String topic, Handler handler) {
-        Job job = handler.job();
-        Duration timeout = handler.timeout();
         try {
-            return timeout == null
-                    ? reminders.get().handle(topic, job)
-                    : reminders.get().handle(topic, timeout, job);
+            return reminders.get().handle(topic, handler.options(), handler.job());
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException(e.getMessage(), e); // the application already handles that topic
         }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.p2p.spring.boot.schedule.TaskAttributes.duration;
+
 import io.barrel.p2p.internal.state.task.FixedDelay;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOptions;
@@ -11,17 +13,12 @@ import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Type;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
@@ -56,7 +53,7 @@ record ScheduledMethod(
                     "has exactlyOnce and a fixedDelay, whose times differ between the sides of a network partition, so that a second run cannot be recognized",
                     "Use fixedRate or cron, or remove exactlyOnce.");
         }
-        JobOptions options = options(method, annotation);
+        JobOptions options = new TaskAttributes(method).options(annotation);
         BeanMethod<Occurrence> bound = bind(method);
         return new ScheduledMethod(
                 name,
@@ -64,7 +61,7 @@ record ScheduledMethod(
                 options,
                 bound,
                 ClassUtils.getQualifiedMethodName(method.method()),
-                MethodJobs.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitJob(name)));
+                MethodJob.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitJob(name)));
     }
 
     private static void requireNoConflictingAnnotation(AnnotatedMethod method) {
@@ -94,14 +91,15 @@ record ScheduledMethod(
     }
 
     private static @Nullable Recurrence recurrence(AnnotatedMethod method, P2pScheduled annotation) {
-        String cron = text(method, "cron expression", annotation.cron());
-        String rate = text(method, "fixedRate", annotation.fixedRate());
-        String delay = text(method, "fixedDelay", annotation.fixedDelay());
+        TaskAttributes attributes = new TaskAttributes(method);
+        String cron = attributes.text("cron expression", annotation.cron());
+        String rate = attributes.text("fixedRate", annotation.fixedRate());
+        String delay = attributes.text("fixedDelay", annotation.fixedDelay());
         requireOne(method, cron, rate, delay);
         if (cron.equals(Scheduled.CRON_DISABLED)) {
             return null;
         }
-        String zone = text(method, "zone", annotation.zone());
+        String zone = attributes.text("zone", annotation.zone());
         if (cron.isEmpty()) {
             String what = rate.isEmpty() ? "fixedDelay" : "fixedRate";
             if (!zone.isEmpty()) {
@@ -112,8 +110,7 @@ record ScheduledMethod(
                             || !annotation.notLaterThan().isEmpty())) {
                 throw method.invalid("has a fixedDelay, which misses no runs", "Remove missed and notLaterThan.");
             }
-            return checked(
-                    method,
+            return attributes.checked(
                     what,
                     rate + delay,
                     "Set a time of at least a second, such as 15m.",
@@ -122,9 +119,8 @@ record ScheduledMethod(
         if (zone.isEmpty()) {
             throw method.invalid("has a cron expression without a zone", ZONE);
         }
-        ZoneId in = checked(method, "zone", zone, ZONE, () -> ZoneId.of(zone));
-        Recurrence recurrence = checked(
-                method,
+        ZoneId in = attributes.checked("zone", zone, ZONE, () -> ZoneId.of(zone));
+        Recurrence recurrence = attributes.checked(
                 "cron expression",
                 cron,
                 "Write second, minute, hour, day of month, month and day of week, such as 0 0 2 * * *.",
@@ -152,52 +148,6 @@ record ScheduledMethod(
         }
     }
 
-    /** Reads the timeout of a job or a listener; null if it has none. */
-    static @Nullable Duration timeout(AnnotatedMethod method, String attribute) {
-        String timeout = text(method, "timeout", attribute);
-        return timeout.isEmpty()
-                ? null
-                : checked(
-                                method,
-                                "timeout",
-                                timeout,
-                                "Set a time of at least a second, such as 10m.",
-                                () -> JobOptions.builder()
-                                        .timeout(duration(timeout))
-                                        .build())
-                        .timeout();
-    }
-
-    private static JobOptions options(AnnotatedMethod method, P2pScheduled annotation) {
-        String limit = text(method, "notLaterThan", annotation.notLaterThan());
-        JobOptions.Builder options = JobOptions.builder()
-                .missed(annotation.missed())
-                .guarantee(annotation.guarantee())
-                .timeout(timeout(method, annotation.timeout()));
-        String initial = text(method, "initialDelay", annotation.initialDelay());
-        if (!initial.isEmpty()) {
-            checked(
-                    method,
-                    "initialDelay",
-                    initial,
-                    "Set a time of at most a day, such as 30s.",
-                    () -> options.initialDelay(duration(initial)).build());
-        }
-        checked(
-                method,
-                "number of attempts",
-                annotation.attempts() + "",
-                "Set a number from 1 to " + JobOptions.MAX_ATTEMPTS + ".",
-                () -> options.attempts(annotation.attempts()).build());
-        return checked(
-                method,
-                "notLaterThan",
-                limit,
-                "Set a time of at least a second, such as 6h.",
-                () -> options.notLaterThan(limit.isEmpty() ? null : duration(limit))
-                        .build());
-    }
-
     private static BeanMethod<Occurrence> bind(AnnotatedMethod method) {
         List<Type> types = method.parameterTypes();
         if (types.isEmpty()) {
@@ -208,25 +158,5 @@ record ScheduledMethod(
                     "has parameters other than an Occurrence", "Use an Occurrence as the only parameter, or none.");
         }
         return method.bind(List.of(occurrence -> occurrence));
-    }
-
-    private static String text(AnnotatedMethod method, String what, String text) {
-        return text.isEmpty()
-                ? text
-                : method.resolve(what, text, resolved -> {}, "Set the property, or correct the expression.")
-                        .trim();
-    }
-
-    private static Duration duration(String text) {
-        return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
-    }
-
-    /** Reads a text of the annotation. */
-    private static <T> T checked(AnnotatedMethod method, String what, String text, String remedy, Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
-            throw method.invalid("has the " + what + " '" + text + "': " + e.getMessage(), remedy, e);
-        }
     }
 }

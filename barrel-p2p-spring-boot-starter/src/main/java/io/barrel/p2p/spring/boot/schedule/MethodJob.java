@@ -13,10 +13,8 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 
-/** Turns {@link P2pScheduled} and {@link ReminderListener} methods into jobs. Needs no spring-tx or spring-jdbc. */
-final class MethodJobs {
-
-    private MethodJobs() {}
+/** The job of a {@link P2pScheduled} or {@link ReminderListener} method. Needs no spring-tx or spring-jdbc. */
+record MethodJob(AnnotatedMethod method, Job delegate) implements Job {
 
     /**
      * The job that calls a method, and throws what it throws.
@@ -28,7 +26,7 @@ final class MethodJobs {
             AnnotatedMethod method, BeanMethod<Occurrence> bound, boolean exactlyOnce, Consumer<RunAdmission> limit) {
         Job job = occurrence -> call(bound, occurrence);
         if (!exactlyOnce) {
-            return job;
+            return new MethodJob(method, job);
         }
         if (KotlinDetector.isSuspendingFunction(method.method())) {
             throw method.invalid(
@@ -39,7 +37,12 @@ final class MethodJobs {
         RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
         Job once = new ExactlyOnceJob(job, records, admission, RunTransaction.of(method, records.dataSource()));
         limit.accept(admission);
-        return once;
+        return new MethodJob(method, once);
+    }
+
+    @Override
+    public void run(Occurrence occurrence) throws Exception {
+        delegate.run(occurrence);
     }
 
     private static RunRecords records(AnnotatedMethod method) {
