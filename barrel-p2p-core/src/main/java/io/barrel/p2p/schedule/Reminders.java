@@ -122,18 +122,9 @@ public interface Reminders {
         throw new UnsupportedOperationException("handle with a timeout");
     }
 
-    /**
-     * As {@link #handle(String, Job)}, with a timeout, a concurrency limit or a backoff.
-     *
-     * @throws UnsupportedOperationException if an implementation of the application does not override this method, and
-     *     the options have more than a timeout
-     */
+    /** As {@link #handle(String, Job)}, with a timeout, a concurrency limit or a backoff. */
     default Subscription handle(String topic, HandlerOptions options, Job handler) {
-        if (options.concurrency() != Integer.MAX_VALUE || !options.backoff().equals(RetryBackoff.DEFAULT)) {
-            throw new UnsupportedOperationException(getClass() + " must override handle(topic, options, handler)");
-        }
-        Duration timeout = options.timeout();
-        return timeout == null ? handle(topic, handler) : handle(topic, timeout, handler);
+        throw new UnsupportedOperationException("handle with options");
     }
 
     /**

@@ -110,4 +110,18 @@ class ReminderConcurrencyTests {
             assertThat(nodes.runs).hasSize(40).anyMatch(run -> run.node == 0);
         }
     }
+
+    @Test
+    void remindersThatAreAlwaysDueTakeTurns() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            Job slow = nodes.recorded(0, due -> nodes.work(Duration.ofSeconds(3)));
+            nodes.at(0).reminders.handle("mail", atMost(2).build(), slow);
+            remind(nodes, "r", 6, Reminder.every(Duration.ofSeconds(2)));
+
+            nodes.until(() -> nodes.runs.size() >= 12);
+            assertThat(nodes.runs.subList(6, 12))
+                    .extracting(run -> run.occurrence.job())
+                    .doesNotHaveDuplicates();
+        }
+    }
 }

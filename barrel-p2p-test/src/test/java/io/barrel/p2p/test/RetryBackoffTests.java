@@ -104,4 +104,20 @@ class RetryBackoffTests {
             assertThat(secondsBetween(nodes.runs, 2)).containsExactly(first, Math.max(first, 10));
         }
     }
+
+    @Test
+    void retryThatWouldBeTooLateHoldsUpNoTick() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            JobOptions options = JobOptions.builder()
+                    .backoff(SLOW)
+                    .notLaterThan(Duration.ofSeconds(5))
+                    .build();
+            nodes.at(0)
+                    .jobs
+                    .schedule("job", Recurrence.every(Duration.ofSeconds(10)), options, nodes.recorded(0, FAILING));
+            nodes.until(() -> nodes.runs.size() == 3);
+
+            assertThat(secondsBetween(nodes.runs, 2)).containsExactly(10L, 10L);
+        }
+    }
 }

@@ -226,4 +226,19 @@ class RunLimitTests {
             assertThat(nodes.runs).anyMatch(run -> run.node == 0);
         }
     }
+
+    @Test
+    void jobsThatAreAlwaysDueTakeTurns() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            List<String> jobs = List.of("a", "b", "c");
+            Job slow = nodes.recorded(0, due -> nodes.work(Duration.ofSeconds(3)));
+            nodes.at(0).jobs.limitRuns(new RunLimit(Set.copyOf(jobs), Set.of(), 1));
+            jobs.forEach(job -> nodes.at(0).jobs.schedule(job, OFTEN, slow));
+
+            nodes.until(() -> nodes.runs.size() == 6);
+            assertThat(nodes.runs.subList(3, 6))
+                    .extracting(run -> run.occurrence.job())
+                    .hasSameElementsAs(jobs);
+        }
+    }
 }

@@ -153,6 +153,6 @@ final class ScheduleProblems {
                                         + " should have fired more than a minute ago.",
                                 topic.nodes().isEmpty()
                                         ? "Start a node that handles this topic, or cancel its reminders."
-                                        : "Make the handlers faster, or raise their concurrency limit, if any, or barrel.p2p.schedule.threads. If none is running, fix the database or the lease that another problem names."));
+                                        : "Make the handlers faster, or raise their concurrency limit, if any, or barrel.p2p.schedule.threads. If none is running, look for hung runs in the logs, or fix the database or the lease that another problem names."));
     }
 }

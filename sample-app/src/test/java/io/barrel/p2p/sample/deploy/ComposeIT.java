@@ -73,7 +73,12 @@ class ComposeIT {
         askAround();
 
         // The timer of the job appears with its first run.
-        scraped = await().atMost(PROCESS_TIMEOUT).until(() -> cluster.nodes().stream().map(node -> node.text("/actuator/prometheus")).collect(Collectors.joining()), text -> text.contains("barrel_p2p_task_execution_seconds_count"));
+        scraped = await().atMost(PROCESS_TIMEOUT)
+                .until(
+                        () -> cluster.nodes().stream()
+                                .map(node -> node.text("/actuator/prometheus"))
+                                .collect(Collectors.joining()),
+                        text -> text.contains("barrel_p2p_task_execution_seconds_count"));
         scrape = Scrape.parse(scraped);
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,14 @@ import org.slf4j.spi.LoggingEventBuilder;
 /** Executes the runs of jobs or reminder handlers on this node, and tracks them for interrupts. Any thread. */
 final class ActiveRuns {
 
+    /** An observation that fails to stop stays in memory, so the observer is dropped after this many failures. */
+    private static final int MAX_OBSERVER_FAILURES = 100;
+
     private final Logger log;
     private final String logPrefix;
     private final String key;
     private final Map<Key, Active> runs = new ConcurrentHashMap<>();
+    private final AtomicInteger observerFailures = new AtomicInteger();
     private volatile RunObserver observer = RunObserver.NONE;
 
     /**
@@ -115,20 +120,32 @@ final class ActiveRuns {
         try {
             scope = observer.open(job, occurrence);
         } catch (Throwable e) {
-            logUnobserved(key, occurrence, e);
+            onObserverFailed(key, occurrence, e);
         }
         InterruptibleRun.Work work = () -> job.run(occurrence.watchedBy(run::wasInterrupted));
         RunResult result = run.run(work, (end, cause) -> logEnd(key, occurrence, end, cause));
         try {
             scope.close(result, run.failure());
         } catch (Throwable e) {
-            logUnobserved(key, occurrence, e);
+            onObserverFailed(key, occurrence, e);
         }
         return result;
     }
 
-    private void logUnobserved(Key key, Occurrence occurrence, Throwable failure) {
-        withSubject(key, log.atWarn()).setCause(failure).log("{} {} could not be observed", logPrefix, occurrence);
+    private void onObserverFailed(Key key, Occurrence occurrence, Throwable failure) {
+        int failures = observerFailures.incrementAndGet();
+        if (failures >= MAX_OBSERVER_FAILURES) {
+            observer = RunObserver.NONE;
+        }
+        withSubject(key, log.atWarn())
+                .setCause(failure)
+                .log(
+                        "{} {} could not be observed. This is failure {}; after {}, such runs are no longer observed. Fix the"
+                                + " cause, or set management.observations.enable.barrel.p2p.task=false",
+                        logPrefix,
+                        occurrence,
+                        failures,
+                        MAX_OBSERVER_FAILURES);
     }
 
     private void logEnd(Key key, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {

@@ -56,7 +56,7 @@ final class InterruptibleRun {
 
     private void reportFailure(BiConsumer<RunResult, @Nullable Throwable> failed, RunResult result) {
         try {
-            failed.accept(result, failure);
+            inLoggingContext(() -> failed.accept(result, failure));
         } catch (RuntimeException | LinkageError e) {
             // A failure whose own methods fail cannot be logged. The result names its class.
         }
@@ -100,7 +100,7 @@ final class InterruptibleRun {
         return failure;
     }
 
-    /** Logs on another thread with the MDC that the run began with, which has its trace id. */
+    /** Logs with the trace id that the run began with, on another thread or after the work has cleared the MDC. */
     void inLoggingContext(Runnable logging) {
         Map<String, String> own = MDC.getCopyOfContextMap();
         Objects.requireNonNullElse(loggingContext, Map.<String, String>of()).forEach(MDC::put);

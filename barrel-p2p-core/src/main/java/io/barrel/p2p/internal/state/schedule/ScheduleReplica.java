@@ -330,14 +330,10 @@ public final class ScheduleReplica implements DurableState {
     private void review() {
         runs.setInUse(scheduler.hasAny());
         deadlines.pollDue(now, changed::add);
-        changed.addAll(scheduler.taskRunner().pollWaiting());
-        while (!changed.isEmpty()) {
+        while (!changed.isEmpty() || changed.addAll(scheduler.taskRunner().pollWaiting())) {
             String job = changed.iterator().next();
             changed.remove(job);
             review(job);
-            if (changed.isEmpty()) {
-                changed.addAll(scheduler.taskRunner().pollWaiting());
-            }
         }
         unattendedDetector
                 .check(jobs.all().keySet(), scheduler::isStopped, now)

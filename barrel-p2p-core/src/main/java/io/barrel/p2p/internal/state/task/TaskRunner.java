@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +40,9 @@ public final class TaskRunner {
     private final Consumer<StateOutput> outputs;
     /** Since when each task waits for a thread or the {@link RunLimit}, the earliest first. */
     private final Map<String, Long> waiting = new LinkedHashMap<>();
+
+    /** The tasks that have left that queue, or found it empty, and have not begun yet. */
+    private final Set<String> admitted = new HashSet<>();
 
     private long incarnation;
     private long now;
@@ -89,6 +93,7 @@ public final class TaskRunner {
     public void onSeatChanged(LocalTask task, boolean held) {
         task.held = held;
         waiting.remove(task.name);
+        admitted.remove(task.name);
         task.missingSince = Long.MAX_VALUE;
         clearPendingPlan(task);
     }
@@ -164,6 +169,7 @@ public final class TaskRunner {
                 next.remove();
             }
         }
+        admitted.addAll(taken);
         return taken;
     }
 
@@ -347,6 +353,10 @@ public final class TaskRunner {
         boolean elsewhere = failover.isAssignedElsewhere(task.name, state);
         // The assignee may be gone when the backoff ends, so the task is reviewed then in any case.
         long due = elsewhere && state.due() <= wall ? state.notBefore() : state.due();
+        if (state.isTooLate(state.occurrence().scheduledFor(), state.due())) {
+            // The retry will not run, so later ticks wait only until it can be given up.
+            due = state.occurrence().scheduledFor() + state.definition().notLaterMillis() + 1;
+        }
         if (state.isBlockedByPause()) {
             // An operator has paused the job.
         } else if (due > wall && !state.isRetryFromTheFuture(wall + maxSkewMillis)) {
@@ -411,16 +421,21 @@ public final class TaskRunner {
         return new RunOwner(ports.self(), incarnation, wall());
     }
 
-    /** Whether a run can begin now. A task that lacks its lease is reviewed when it gets it. */
+    /**
+     * Whether a run can begin now. It queues behind the waiting tasks, or one that is always due would starve them. A
+     * task that lacks its lease is reviewed when it gets it.
+     */
     private boolean canBeginOrEnqueue(LocalTask task) {
         if (task.lacksLease) {
             return false;
         }
-        boolean hasCapacity = runs.hasCapacityFor(task.name);
-        if (!hasCapacity) {
-            waiting.putIfAbsent(task.name, now);
+        if (runs.hasCapacityFor(task.name) && (admitted.contains(task.name) || !canResume())) {
+            admitted.add(task.name);
+            return true;
         }
-        return hasCapacity;
+        admitted.remove(task.name);
+        waiting.putIfAbsent(task.name, now);
+        return false;
     }
 
     private void requestPlan(LocalTask task, long after) {
@@ -488,6 +503,7 @@ public final class TaskRunner {
         task.missingSince = Long.MAX_VALUE;
         JobState started = state.started(self(), task.timeoutMillis);
         TaskRun run = new TaskRun(started, task.backoff, now);
+        admitted.remove(task.name);
         runs.begin(task.name, run);
         deadlines.add(task.name, run.deadline());
         table.update(task.name, started);

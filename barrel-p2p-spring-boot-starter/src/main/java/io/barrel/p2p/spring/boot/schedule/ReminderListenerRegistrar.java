@@ -6,6 +6,7 @@ import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ScheduledWork;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
@@ -15,6 +16,7 @@ import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
 import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,8 +105,17 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
     }
 
     private Subscription handle(String topic, Handler handler) {
+        Job job = handler.job();
+        HandlerOptions options = handler.options();
+        Duration timeout = options.timeout();
         try {
-            return reminders.get().handle(topic, handler.options(), handler.job());
+            if (options.concurrency() != Integer.MAX_VALUE || !options.backoff().equals(RetryBackoff.DEFAULT)) {
+                return reminders.get().handle(topic, options, job);
+            }
+            // An application's decorator or aspect may know only these two methods.
+            return timeout == null
+                    ? reminders.get().handle(topic, job)
+                    : reminders.get().handle(topic, timeout, job);
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException(e.getMessage(), e); // the application already handles that topic
         }

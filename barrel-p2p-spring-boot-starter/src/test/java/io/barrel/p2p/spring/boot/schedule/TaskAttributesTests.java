@@ -78,6 +78,11 @@ class TaskAttributesTests {
                 });
     }
 
+    @Test
+    void listenerWithoutOptionsIsRegisteredThroughTheMethodThatDecoratorsKnow() {
+        runner.run(context -> verify(reminders).handle(eq("mail"), any()));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             limit=0          | send   | concurrency must be at least 1

@@ -4,6 +4,7 @@ import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
@@ -14,6 +15,7 @@ import io.barrel.testsupport.LogCapture;
 import io.micrometer.common.KeyValues;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationHandler;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,7 @@ class TaskObservationsTests {
         void send(Occurrence mail) {
             traces.put(mail.job(), MDC.get("traceId"));
             if (mail.job().equals("throws")) {
+                MDC.clear();
                 throw new IllegalStateException("as it should");
             }
             while (mail.job().equals("hangs") && !Thread.interrupted()) {
@@ -181,6 +186,33 @@ class TaskObservationsTests {
                             .allMatch(run -> run.error().isEmpty()));
             assertThat(timers(node, "team")).containsExactly("billing");
             assertThat(log.warnings()).hasSize(2).allMatch(line -> line.contains("could not be observed"));
+        }
+    }
+
+    static class BrokenFilter implements ObservationFilter {
+
+        @Override
+        public Observation.Context map(Observation.Context context) {
+            throw new IllegalStateException("no request");
+        }
+    }
+
+    @Test
+    void observationsThatCannotStopAreBounded() {
+        try (NodeApplication node = start(BrokenFilter.class)) {
+            AtomicInteger runs = new AtomicInteger();
+            node.context
+                    .getBean(Reminders.class)
+                    .handle("mail", HandlerOptions.builder().concurrency(1).build(), due -> runs.incrementAndGet());
+            IntStream.range(0, 110).forEach(i -> remind(node, "mail", "r" + i, ONCE));
+
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> runs.get() == 110);
+            assertThat(node.context
+                            .getBean(MeterRegistry.class)
+                            .get(TIMER + ".active")
+                            .longTaskTimer()
+                            .activeTasks())
+                    .isEqualTo(100);
         }
     }
 }
