@@ -27,19 +27,19 @@ public final class P2pObservationAutoConfiguration {
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
     Gossip p2pGossip(BarrelP2p node, ObservationRegistry registry) {
-        return new ObservedGossip(node.gossip(), registry);
+        return new ObservedGossip(node.gossip(), registry, node.problems());
     }
 
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
     Messaging p2pMessaging(BarrelP2p node, ObservationRegistry registry) {
-        return new ObservedMessaging(node.messaging(), registry);
+        return new ObservedMessaging(node.messaging(), registry, node.problems());
     }
 
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
     ServiceRegistry p2pServiceRegistry(BarrelP2p node, ObservationRegistry registry) {
-        return new ObservedServiceRegistry(node.services(), registry);
+        return new ObservedServiceRegistry(node.services(), registry, node.problems());
     }
 
     @Bean

@@ -6,6 +6,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
+import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.service.InstanceChoice;
@@ -30,7 +31,7 @@ class ObservedServiceRegistryTests {
 
     private final ServiceRegistry services = mock(ServiceRegistry.class);
     private final TestObservationRegistry registry = TestObservationRegistry.create();
-    private final ServiceRegistry observed = new ObservedServiceRegistry(services, registry);
+    private final ServiceRegistry observed = new ObservedServiceRegistry(services, registry, new Problems(() -> 0));
     private final CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
 
     @Test

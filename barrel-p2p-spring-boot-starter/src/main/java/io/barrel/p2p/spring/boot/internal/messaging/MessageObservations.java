@@ -5,6 +5,9 @@ import io.barrel.p2p.gossip.Lagged;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingException;
@@ -35,10 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class MessageObservations {
 
     private final ObservationRegistry registry;
+    private final Problems problems;
 
     /** Creates observations in the given registry. */
-    MessageObservations(ObservationRegistry registry) {
+    MessageObservations(ObservationRegistry registry, Problems problems) {
         this.registry = registry;
+        this.problems = problems;
     }
 
     /**
@@ -90,7 +95,7 @@ final class MessageObservations {
             Function<SenderContext<?>, Observation> observed,
             Function<Map<String, String>, CompletionStage<T>> send) {
         Map<String, String> carrier = new HashMap<>(context);
-        SenderContext<Map<String, String>> sender = new SenderContext<>(MessageObservations::addIfItFits, kind);
+        SenderContext<Map<String, String>> sender = new SenderContext<>(this::addIfItFits, kind);
         sender.setCarrier(carrier);
         Observation observation = observed.apply(sender).start();
         try {
@@ -102,7 +107,7 @@ final class MessageObservations {
     }
 
     /** Adds a pair unless the context would become too large: a request must not fail because of tracing. */
-    private static void addIfItFits(@Nullable Map<String, String> carrier, String key, String value) {
+    private void addIfItFits(@Nullable Map<String, String> carrier, String key, String value) {
         if (carrier == null) {
             return;
         }
@@ -110,10 +115,15 @@ final class MessageObservations {
         larger.put(key, value);
         try {
             Bounds.requireContext(larger);
+            carrier.put(key, value);
         } catch (IllegalArgumentException e) {
-            return;
+            // One subject for all keys, which may come from an HTTP client.
+            problems.record(ProblemCode.GUARANTEE_WEAKENED.warning(
+                    "baggage",
+                    "A call, message or broadcast was sent without the tracing header " + LogSafeText.of(key)
+                            + ", because " + e.getMessage() + ".",
+                    "Keep the baggage small, and pass large values as arguments or in the payload."));
         }
-        carrier.put(key, value);
     }
 
     /** Callbacks on the result run in the scope of the observation. */

@@ -6,6 +6,7 @@ import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.internal.base.problem.Problems;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -18,9 +19,9 @@ public final class ObservedGossip implements Gossip {
     private final MessageObservations observations;
 
     /** Observes the calls of the given gossip. */
-    public ObservedGossip(Gossip gossip, ObservationRegistry registry) {
+    public ObservedGossip(Gossip gossip, ObservationRegistry registry, Problems problems) {
         this.gossip = gossip;
-        this.observations = new MessageObservations(registry);
+        this.observations = new MessageObservations(registry, problems);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.messaging;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingStatus;
@@ -18,9 +19,9 @@ public final class ObservedMessaging implements Messaging {
     private final MessageObservations observations;
 
     /** Observes the calls of the given messaging. */
-    public ObservedMessaging(Messaging messaging, ObservationRegistry registry) {
+    public ObservedMessaging(Messaging messaging, ObservationRegistry registry, Problems problems) {
         this.messaging = messaging;
-        this.observations = new MessageObservations(registry);
+        this.observations = new MessageObservations(registry, problems);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.messaging;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.service.LocalServices;
 import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.MessageHandler;
@@ -24,9 +25,9 @@ public final class ObservedServiceRegistry implements ServiceRegistry, LocalServ
     private final MessageObservations observations;
 
     /** Observes the calls of the given registry. */
-    public ObservedServiceRegistry(ServiceRegistry services, ObservationRegistry registry) {
+    public ObservedServiceRegistry(ServiceRegistry services, ObservationRegistry registry, Problems problems) {
         this.services = services;
-        this.observations = new MessageObservations(registry);
+        this.observations = new MessageObservations(registry, problems);
     }
 
     @Override
