@@ -42,7 +42,7 @@ public @interface P2pListener {
     @AliasFor("topic")
     String value() default "";
 
-    /** The topic; {@code ${…}} and {@code #{…}} are resolved at start-up. */
+    /** The exact topic, without wildcards; {@code ${…}} and {@code #{…}} are resolved at start-up. */
     @AliasFor("value")
     String topic() default "";
 }

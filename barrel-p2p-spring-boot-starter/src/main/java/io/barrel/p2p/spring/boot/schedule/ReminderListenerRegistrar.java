@@ -66,7 +66,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
                 occurrence -> Map.of(),
                 converter);
         annotated.forEach((method, annotation) -> {
-            String topic = method.resolve("topic", annotation.topic(), NAMES::group, TOPIC_REMEDY);
+            String topic = method.resolveDestination("topic", annotation.topic(), NAMES::group, TOPIC_REMEDY);
             ScheduledMethod.requireSimple(method);
             if (method.parameterTypes().contains(NodeId.class)) {
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.");

@@ -10,7 +10,8 @@ import org.springframework.core.annotation.AliasFor;
 
 /**
  * Offers methods of a bean as a service of this node, until the application begins to stop. {@link P2pClients} call it
- * from any member of the cluster.
+ * from any member of the cluster. The annotation belongs on the bean's own class: it is not inherited from an interface
+ * or a superclass, and it does not make the class a bean, as {@code @Component} does.
  *
  * <p>Arguments and results are JSON, serialized by the application's {@code JsonMapper} with the declared types of the
  * methods. A method may return a value, nothing, or a {@link java.util.concurrent.CompletionStage}, whose result is the

@@ -11,8 +11,11 @@ import io.barrel.p2p.spring.boot.internal.method.BeanRegistrar;
 import io.barrel.p2p.spring.boot.internal.method.MethodArgument;
 import io.barrel.p2p.spring.boot.internal.method.ReplyWriter;
 import io.barrel.p2p.spring.boot.internal.method.UniqueBean;
+import io.barrel.p2p.spring.boot.internal.support.IgnoredConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import io.barrel.p2p.spring.boot.method.PayloadException;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +28,8 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -109,6 +114,7 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         Class<?> declared = ClassUtils.getUserClass(type);
         P2pService annotation = AnnotatedElementUtils.getMergedAnnotation(declared, P2pService.class);
         if (annotation == null) {
+            warnOfAnnotatedSupertype(bean, declared);
             return;
         }
         String owner = "The @P2pService bean '" + bean + "'";
@@ -130,6 +136,21 @@ final class P2pServiceRegistrar extends BeanRegistrar {
                     owner + " offers the service '" + name + "', and so does " + other.bean(),
                     "Give each its own name: a node can offer a service only once.",
                     null);
+        }
+    }
+
+    /** Spares clients, which are proxies of the interface, and subclasses of a class that may itself be the service. */
+    private void warnOfAnnotatedSupertype(String bean, Class<?> type) {
+        Object source = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
+                .get(P2pService.class)
+                .getSource();
+        if (source instanceof Class<?> above && Modifier.isAbstract(above.getModifiers()) && !Proxy.isProxyClass(type)) {
+            IgnoredConfiguration.report(
+                    beans,
+                    bean,
+                    "The bean '" + bean + "' is not offered as a service, because @P2pService is not inherited from "
+                            + above.getSimpleName() + ".",
+                    "Move @P2pService to the bean's class, " + ClassUtils.getShortName(type) + ".");
         }
     }
 

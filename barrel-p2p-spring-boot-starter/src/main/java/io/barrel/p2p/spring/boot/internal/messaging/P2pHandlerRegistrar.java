@@ -55,8 +55,8 @@ public final class P2pHandlerRegistrar extends MethodRegistrar<P2pHandler> {
                 Message.class, Message::from, message -> message.payload().duplicate(), Message::context, converter);
         ReplyWriters replies = new ReplyWriters(writer);
         methods.forEach((method, annotation) -> {
-            String address =
-                    method.resolve("address", annotation.address(), MessageChecks::requireUserAddress, ADDRESS_REMEDY);
+            String address = method.resolveDestination(
+                    "address", annotation.address(), MessageChecks::requireUserAddress, ADDRESS_REMEDY);
             ReplyWriter reply = replies.of(method);
             HandlerMethod handler = new HandlerMethod(method.bind(arguments.of(method)), reply, annotation.ordered());
             HandlerMethod other = handlers.putIfAbsent(address, handler);

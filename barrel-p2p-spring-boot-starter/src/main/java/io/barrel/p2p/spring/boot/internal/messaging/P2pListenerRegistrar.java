@@ -103,7 +103,7 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
     }
 
     private static String topic(AnnotatedMethod method, P2pListener annotation) {
-        return method.resolve("topic", annotation.topic(), Topics::requireUserTopic, TOPIC_REMEDY);
+        return method.resolveDestination("topic", annotation.topic(), Topics::requireUserTopic, TOPIC_REMEDY);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ import org.springframework.util.ReflectionUtils;
 
 /** A method of a bean with an annotation such as {@code @P2pListener}. Compared by identity. */
 public final class AnnotatedMethod {
+
+    /** The wildcards of Spring, AMQP, MQTT and NATS. Except for the star, they are a whole segment of a name. */
+    private static final Pattern WILDCARD = Pattern.compile("\\*|(^|[./])[#+>]($|[./])");
 
     private final ConfigurableBeanFactory beans;
     private final String bean;
@@ -142,6 +146,20 @@ public final class AnnotatedMethod {
         } catch (IllegalArgumentException | BeansException e) {
             throw invalid("has the " + what + " '" + text + "': " + e.getMessage(), remedy, e);
         }
+    }
+
+    /** As {@link #resolve}, for a topic or an address. One that looks like a pattern is valid, but draws a warning. */
+    public String resolveDestination(String what, String text, Consumer<String> check, String remedy) {
+        String destination = resolve(what, text, check, remedy);
+        if (WILDCARD.matcher(destination).find()) {
+            IgnoredConfiguration.report(
+                    beans,
+                    bean + "." + method.getName(),
+                    sentence() + " is called only for the exact " + what + " '" + destination
+                            + "', because wildcards are not supported.",
+                    "Write one method for each " + what + ", or use one " + what + " for all these payloads.");
+        }
+        return destination;
     }
 
     /** Creates an exception for this method. The problem continues a sentence that begins with the method's name. */
