@@ -62,6 +62,11 @@ public final class P2pListenerAutoConfiguration {
                 P2pEngineLifecycle.PHASE - 1);
     }
 
+    @Bean
+    static LazyBeanNotice p2pLazyBeanNotice(ConfigurableListableBeanFactory beans) {
+        return new LazyBeanNotice(beans);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(JsonMapper.class)
     static class Json {
