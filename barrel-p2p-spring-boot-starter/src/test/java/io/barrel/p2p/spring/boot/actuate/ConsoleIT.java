@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.messaging.MessageHandler;
@@ -19,6 +20,7 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamHandler;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 
 /** The page of a node among three, in a browser. */
@@ -255,6 +258,30 @@ class ConsoleIT extends InBrowserTest {
         });
         page().show("members");
         assertThat(page().rows("members", MEMBERS)).anyMatch(row -> row.startsWith("orders@four | left | "));
+    }
+
+    @Test
+    void survivorIsTheOnlyLiveMemberAndItsPeerIsDrawnAsDead() {
+        try (NodeApplication survivor = NodeApplication.start(
+                WebApplicationType.SERVLET,
+                List.of(Survivor.class),
+                Objects.requireNonNull(directory).resolve("survivor"))) {
+            page().open(survivor.uri("/actuator/p2p"));
+
+            assertThat(page().fact("this-node", "State")).isEqualTo("only live member");
+            assertThat(page().panel("overlay")).contains("1 passive peer is dead.");
+            assertThat(browser().run("return document.querySelector('.drawing .dead').dataset.node"))
+                    .isEqualTo(MockNode.PASSIVE.value());
+            page().leave();
+        }
+    }
+
+    static class Survivor {
+
+        @Bean
+        BarrelP2p node() {
+            return MockNode.in(NodeState.JOINING).node;
+        }
     }
 
     @Test

@@ -42,8 +42,9 @@ export function drawNode(canvas, {self, active, passive, kinds, statuses, links}
         picture.append(tag(between(middle, 15, peer, 10, narrow ? 0.58 : 0.68), millis(peer.rttMillis)));
     }
     for (const peer of far) {
+        const status = statuses.get(peer.node) ?? "alive";
         const name = passive.length <= LABELLED_SPARES && !narrow ? label(peer, 9) : svg("g");
-        picture.append(dot(peer, 5, "spare", name, `${peer.node}, passive`, links));
+        picture.append(dot(peer, 5, `spare ${status}`, name, `${peer.node}, passive, ${status}`, links));
     }
     for (const peer of near) {
         const status = statuses.get(peer.node) ?? "alive";

@@ -18,7 +18,7 @@ export const node = {
             update({summary}) {
                 const {node: self, failure, members, sync} = summary;
                 render(content, facts([
-                    ["State", mark(self.state, STATES[self.state] ?? "idle")],
+                    ["State", state(self, members)],
                     ["Not ready", summary.notReady && message(summary.notReady.map(({detail}) => detail).join(" "))],
                     ["Failure", failure && message(`${failure.problem} ${failure.remedy}`)],
                     ["Address", self.id && element("span", {}, element("code", {class: "whole"}, self.address), " UDP")],
@@ -35,6 +35,14 @@ export const node = {
         };
     },
 };
+
+/** A node that has outlived all other members tries its seed nodes again, which the endpoint calls `joining`. */
+function state(self, {alive, suspect, dead, left}) {
+    if (self.state === "joining" && alive + suspect === 1 && dead + left > 0) {
+        return mark("only live member", dead > 0 ? "warn" : "good");
+    }
+    return mark(self.state, STATES[self.state] ?? "idle");
+}
 
 function counts(members) {
     const others = ["suspect", "dead", "left"].filter((status) => members[status] > 0)

@@ -69,7 +69,7 @@ function modes() {
         mode("This node", false), mode("Whole cluster", true));
 }
 
-/** The legend of lines and dots. Each of the two drawings has a dot that the other does not have. */
+/** The legend of lines and dots. Each of the two drawings has dots that the other does not have. */
 function legend() {
     const line = (kind) => svg("svg", {class: "sample", viewBox: "0 0 28 10", "aria-hidden": "true"},
         svg("line", {class: `edge ${kind}`, x1: 1, y1: 5, x2: 27, y2: 5}));
@@ -77,12 +77,14 @@ function legend() {
         svg("g", {class: `node ${kind}`}, svg("circle", {cx: 14, cy: 5, r: 4})));
     const item = (sample, text) => element("li", {}, sample, text);
     const spare = item(spot("spare"), "passive: known, not linked");
+    const dead = item(spot("dead"), "dead");
     const silent = item(spot("silent"), "did not answer");
     return {
         element: element("ul", {class: "legend"}, item(line("eager"), "eager: broadcasts in full"),
-            item(line("lazy"), "lazy: announcements only"), spare, silent),
+            item(line("lazy"), "lazy: announcements only"), spare, dead, silent),
         show(all) {
             spare.hidden = all;
+            dead.hidden = all;
             silent.hidden = !all;
         },
     };
@@ -104,9 +106,11 @@ function own(canvas, {summary, views, gossip, members}, tables) {
     const links = consoles(summary.node, members.members);
     drawNode(canvas, {self, active: views.active, passive: views.passive, kinds, statuses, links});
     tables.active.update(views.active.map((peer) => ({...peer, kind: kinds.get(peer.node) ?? BLANK})));
-    tables.passive.update(views.passive);
+    tables.passive.update(views.passive.map((peer) => ({...peer, status: statuses.get(peer.node) ?? BLANK})));
+    const dead = views.passive.filter(({node}) => statuses.get(node) === "dead").length;
     return `${self} has ${plural(views.active.length, "neighbour", "neighbours")} of at most ${views.activeSize}`
-        + ` and ${plural(views.passive.length, "passive peer", "passive peers")} of at most ${views.passiveSize}.`;
+        + ` and ${plural(views.passive.length, "passive peer", "passive peers")} of at most ${views.passiveSize}.`
+        + (dead > 0 ? ` ${plural(dead, "passive peer is", "passive peers are")} dead.` : "");
 }
 
 /** Draws the views of all members. Returns a sentence that describes them. */
@@ -141,6 +145,7 @@ function nodeTables() {
         key: (peer) => peer.node,
         columns: [
             {title: "Node", value: (peer) => peer.node},
+            {title: "Status", value: (peer) => peer.status},
             {title: "Last seen", value: (peer) => age(peer.lastSeen)},
             {title: "Failures", value: (peer) => `${peer.failures}`, kind: "number"},
             {title: "Address", value: (peer) => peer.address, kind: "code"},
