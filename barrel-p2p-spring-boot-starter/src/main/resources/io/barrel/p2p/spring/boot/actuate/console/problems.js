@@ -15,6 +15,7 @@ const TITLES = {
     election_without_leader: "No leader",
     partitions_without_owner: "Unowned partitions",
     member_suspected: "Member suspected",
+    members_lost: "Members lost",
     store_failing: "Store fails",
     database_failing: "Database fails",
     database_key_missing: "Table has no key",
