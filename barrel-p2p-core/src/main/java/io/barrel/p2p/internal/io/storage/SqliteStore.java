@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -311,7 +312,7 @@ public final class SqliteStore implements EntryStore {
                                 file);
                 return false;
             }
-            add(changes.iterator());
+            add(inIndexOrder(changes));
             return true;
         } catch (SQLException e) {
             close();
@@ -328,6 +329,18 @@ public final class SqliteStore implements EntryStore {
             close();
             throw e;
         }
+    }
+
+    /**
+     * In this order, a transaction reads and writes each page of the index once, even if the index exceeds SQLite's
+     * cache. Anti-entropy delivers keys in the order of their hashes.
+     */
+    private static Iterator<EntryChange> inIndexOrder(Collection<EntryChange> changes) {
+        return changes.stream()
+                .map(change -> Map.entry(change.key().toByteArray(), change))
+                .sorted(Map.Entry.comparingByKey(Arrays::compareUnsigned))
+                .map(Map.Entry::getValue)
+                .iterator();
     }
 
     @Override

@@ -106,6 +106,18 @@ class StoreLayoutTests {
         }
     }
 
+    @Test
+    void transactionInsertsItsRowsInTheOrderOfTheIndex() throws SQLException {
+        SqliteStore store = store();
+        store.write(List.of(keep("é", 1, "last"), keep("b", 1, "old"), keep("a", 1, "first"), keep("b", 2, "new")));
+        store.close();
+        try (Connection connection = LegacyStore.connect(directory);
+                Statement statement = connection.createStatement()) {
+            assertThat(column(statement, "SELECT value FROM entries ORDER BY rowid"))
+                    .containsExactly("first", "new", "last");
+        }
+    }
+
     private static List<String> column(Statement statement, String query) throws SQLException {
         List<String> column = new ArrayList<>();
         try (ResultSet row = statement.executeQuery(query)) {
