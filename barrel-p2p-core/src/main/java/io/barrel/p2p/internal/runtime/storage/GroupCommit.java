@@ -15,12 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when changes are written to a disk or a database. Those that a caller waits for are written at once, or after
  * the batch in flight, so many writers share a transaction. Others linger, usually for {@value #LINGER_MILLIS} ms,
- * or until they reach a megabyte. After a failure, it retries every second. On the loop.
+ * or until they fill a batch. After a failure, it retries every second. On the loop.
  */
 final class GroupCommit<B extends GroupCommit.Batch<B>> {
 
     static final long LINGER_MILLIS = 20;
-    static final long MAX_BATCH_BYTES = 1 << 20;
     static final long RETRY_MILLIS = 1_000;
 
     /** If more bytes or callers than this wait, further callers are refused. Fewer bytes on small heaps. */
@@ -38,6 +37,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
     private final Supplier<B> batches;
     private final Predicate<B> hasWork;
     private final ToLongFunction<B> lingerMillis;
+    private final long batchBytes;
     private final Consumer<B> writer;
 
     private B pending;
@@ -74,14 +74,21 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
      *
      * @param hasWork whether the pending batch is to be written
      * @param lingerMillis how long a batch collects changes while no caller waits for it
+     * @param batchBytes the size at which a batch stops lingering
      * @param writer begins to write a batch, which leads to {@link #onCommitted} or {@link #onFailed}
      */
     GroupCommit(
-            Loop loop, Supplier<B> batches, Predicate<B> hasWork, ToLongFunction<B> lingerMillis, Consumer<B> writer) {
+            Loop loop,
+            Supplier<B> batches,
+            Predicate<B> hasWork,
+            ToLongFunction<B> lingerMillis,
+            long batchBytes,
+            Consumer<B> writer) {
         this.loop = loop;
         this.batches = batches;
         this.hasWork = hasWork;
         this.lingerMillis = lingerMillis;
+        this.batchBytes = batchBytes;
         this.writer = writer;
         this.pending = batches.get();
     }
@@ -117,7 +124,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         if (inFlight != null || !hasWork.test(pending)) {
             return;
         }
-        if (!failing && (pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES)) {
+        if (!failing && (pending.isAwaited() || pending.bytes() >= batchBytes)) {
             write();
             return;
         }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedStoreWriter {
 
+    private static final long BATCH_BYTES = 1 << 20;
+
     /** The heap for a waiting row, without its bytes. */
     private static final int ROW_OVERHEAD_BYTES = 160;
 
@@ -92,7 +94,12 @@ final class SharedStoreWriter {
         this.calls = calls;
         this.view = view;
         this.commits = new GroupCommit<>(
-                loop, Rows::new, batch -> batch.size > 0 && !isHeld(), batch -> GroupCommit.LINGER_MILLIS, this::write);
+                loop,
+                Rows::new,
+                batch -> batch.size > 0 && !isHeld(),
+                batch -> GroupCommit.LINGER_MILLIS,
+                BATCH_BYTES,
+                this::write);
         this.clock = clock;
         this.maxBytes = maxBytes;
         this.changed = changed;

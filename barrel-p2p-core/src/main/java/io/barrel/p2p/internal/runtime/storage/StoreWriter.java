@@ -56,6 +56,12 @@ public final class StoreWriter {
      */
     static final long MERGE_LINGER_MILLIS = 2_000;
 
+    /**
+     * The size at which changes stop lingering. A transaction with thousands of scattered keys rewrites most of the
+     * index, so a node that catches up writes less with fewer transactions.
+     */
+    private static final long BATCH_BYTES = 4 << 20;
+
     /** How many entries are restored in one task of the loop. */
     private static final int RESTORE_BATCH_SIZE = 512;
 
@@ -128,6 +134,8 @@ public final class StoreWriter {
                 WriteBatch::new,
                 batch -> !batch.isEmpty() || !deferred.isEmpty(),
                 this::lingerMillis,
+                // On a small heap, lingering changes must stay far from the size at which callers are refused.
+                Math.min(BATCH_BYTES, maxPendingBytes / 4),
                 this::write);
     }
 

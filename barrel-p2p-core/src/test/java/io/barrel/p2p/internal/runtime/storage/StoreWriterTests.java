@@ -35,6 +35,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When changes are on disk, and which requests complete. */
 class StoreWriterTests {
@@ -300,12 +302,19 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
     }
 
-    @Test
-    void megabyteDoesNotWait() {
+    @ParameterizedTest
+    @CsvSource({"4, 1", "8, 2", "64, 4"})
+    void changesLingerUpToFourMegabytesOrAQuarterOfTheMemory(long memoryMegabytes, int batchMegabytes) {
+        StoreWriter sized =
+                new StoreWriter(store, status, problems, disk, loop, requests, inputs::add, memoryMegabytes << 20);
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
-        for (int i = 0; i <= GroupCommit.MAX_BATCH_BYTES / ReplicaEntry.MAX_VALUE; i++) {
-            writer.enqueue(keep("key " + i, 1, large));
+        for (int i = 1; i < (batchMegabytes << 20) / large.length(); i++) {
+            sized.enqueue(keep("key " + i, 1, large));
         }
+        advance(0);
+        assertThat(store.written).isEmpty();
+
+        sized.enqueue(keep("last", 1, large));
         advance(0);
         assertThat(store.written).hasSize(1);
     }
