@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.wire.NodeId;
@@ -180,5 +181,11 @@ public sealed interface NodeInput extends ProtocolInput {
     record SeekContact() implements NodeInput {}
 
     /** A timer fired. */
-    record TimerFired(ProtocolTimer timer) implements NodeInput {}
+    record TimerFired(ProtocolTimer timer) implements NodeInput {
+
+        /** Whether it continues the handling of a peer's message. */
+        public boolean isFromPeer() {
+            return timer instanceof NodeTimer.OfState ofState && ofState.timer() instanceof ReplicaTimer.Merge;
+        }
+    }
 }

@@ -284,6 +284,7 @@ final class AntiEntropy implements CatchUp {
 
     private void onResponse(SyncRound round, ReplicaMessage response, @Nullable ReplicaSummary peerSummary, long now) {
         lastResponseAt = now;
+        mergeFetched(round, now); // The response may have overtaken the timer.
         if (!round.responded) {
             round.responded = true;
             round.peerSummary = peerSummary;
@@ -298,17 +299,15 @@ final class AntiEntropy implements CatchUp {
         if (response instanceof Differences differences) {
             valid = session.onResponse(differences);
         } else if (response instanceof Entries entries) {
-            List<ReplicaEntry> requested =
+            round.fetched =
                     entries.entries().stream().filter(session::wasRequested).toList();
-            merge(session.peer(), requested, now);
-            List<ReplicaEntry> superseded = requested.stream()
-                    .filter(entry -> !table.tree.containsSame(entry))
-                    .toList();
-            session.push(removalsOf(superseded));
-            if (peerSummary != null) {
-                session.pushNewerThan(superseded);
-            }
             valid = session.onResponse(entries);
+            if (valid && peerSummary != null && session.hasMoreToFetch() && !isLeftToPeer(round, peerSummary)) {
+                // A durable replica may be large. The next request leaves first, so both nodes work at the same time.
+                effects.schedule(new ReplicaTimer.Merge(), 0);
+            } else {
+                mergeFetched(round, now);
+            }
         } else if (response instanceof ReplicaMessage.Flushed flushed) {
             round.receipt = flushed.receipt();
         } else if (response instanceof ReplicaMessage.Pushed pushed) {
@@ -323,6 +322,27 @@ final class AntiEntropy implements CatchUp {
             end(now);
         } else {
             proceed(round, peerSummary, now);
+        }
+    }
+
+    void onMergeDue(long now) {
+        if (current != null) {
+            mergeFetched(current, now);
+        }
+    }
+
+    /** Merges what a session has fetched, and has it push what the peer lacks for those keys. */
+    private void mergeFetched(SyncRound round, long now) {
+        List<ReplicaEntry> fetched = round.fetched;
+        merge(round.peer(), fetched, now);
+        // Only now, so that a session whose merge throws cannot complete.
+        round.fetched = List.of();
+        List<ReplicaEntry> superseded = fetched.stream()
+                .filter(entry -> !table.tree.containsSame(entry))
+                .toList();
+        round.session.push(removalsOf(superseded));
+        if (round.peerSummary != null) {
+            round.session.pushNewerThan(superseded);
         }
     }
 

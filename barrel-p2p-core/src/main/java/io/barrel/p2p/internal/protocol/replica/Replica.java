@@ -233,6 +233,8 @@ public final class Replica {
             antiEntropy.propagate(now);
         } else if (timer instanceof ReplicaTimer.SessionTimeout) {
             antiEntropy.onTimeout(now);
+        } else if (timer instanceof ReplicaTimer.Merge) {
+            antiEntropy.onMergeDue(now);
         } else if (timer instanceof ReplicaTimer.Sweep) {
             sweeper.sweep(now);
         } else if (timer instanceof ReplicaTimer.Rewrite) {

@@ -12,6 +12,9 @@ public sealed interface ReplicaTimer {
     /** Time to check whether the peer of a sync session still responds. */
     record SessionTimeout() implements ReplicaTimer {}
 
+    /** Time to merge the entries that a sync session has fetched: its next request has been sent. */
+    record Merge() implements ReplicaTimer {}
+
     /** Time to remove what has expired. */
     record Sweep() implements ReplicaTimer {}
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.replica;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ final class SyncRound {
 
     /** As {@link Synchronizer} counted when it began. */
     long epoch;
+
+    /** The entries of the last response, until they are merged. An abandoned session drops them, as if lost. */
+    List<ReplicaEntry> fetched = List.of();
 
     boolean responded;
 

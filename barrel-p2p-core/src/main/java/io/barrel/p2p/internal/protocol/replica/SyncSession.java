@@ -81,12 +81,16 @@ final class SyncSession {
         return requests > MAX_REQUESTS;
     }
 
+    boolean hasMoreToFetch() {
+        return !toFetch.isEmpty();
+    }
+
     /** Has the peer confirm, with the last request, that it has stored what it got. */
     void flushAtEnd() {
         toFlush = true;
     }
 
-    /** Pushes removals that the digests do not show. At most as many as the last response had entries. */
+    /** Pushes removals that the digests do not show. At most as many as two responses had entries. */
     void push(List<ReplicaEntry> archived) {
         removals.addAll(archived);
     }
@@ -115,9 +119,10 @@ final class SyncSession {
 
     private @Nullable Push nextPush(Predicate<ReplicaEntry> withheld) {
         if (!removals.isEmpty()) {
-            Push push = new Push(id, List.copyOf(removals));
-            removals.clear();
-            return push;
+            List<ReplicaEntry> chunk =
+                    removals.stream().limit(EntryChunk.MAX_ENTRIES).toList();
+            chunk.forEach(removals::remove);
+            return new Push(id, chunk);
         }
         while (!toPush.isEmpty()) {
             List<Range> ranges = first(toPush, EntryChunk.MAX_RANGES, Integer.MAX_VALUE);

@@ -91,7 +91,8 @@ final class InputQueue {
                 || input instanceof NodeInput.Linked
                 || input instanceof NodeInput.Relinked
                 || input instanceof NodeInput.ConnectFailed
-                || input instanceof NodeInput.ClockRead;
+                || input instanceof NodeInput.ClockRead
+                || (input instanceof NodeInput.TimerFired fired && fired.isFromPeer());
     }
 
     /** The input as it may be logged, without payloads and entries. */

@@ -57,6 +57,9 @@ final class ReplicaNet {
     /** Whether such messages are lost, as on a link that is about to be replaced. */
     boolean linksDead;
 
+    /** How much later than it is due a timer fires, in milliseconds. */
+    long timerLag;
+
     long bytes;
     long now;
 
@@ -197,7 +200,7 @@ final class ReplicaNet {
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 broadcast(broadcast);
             } else if (output instanceof RecordingEffects.Schedule schedule) {
-                long at = now + schedule.delayMillis();
+                long at = now + schedule.delayMillis() + timerLag;
                 long timer = number;
                 timers.put(schedule.timer(ReplicaTimer.class), timer);
                 later(at, () -> {
