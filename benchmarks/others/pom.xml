@@ -21,7 +21,6 @@
 
         <jgroups.version>5.5.7.Final</jgroups.version>
         <hazelcast.version>5.7.0</hazelcast.version>
-        <pekko.version>1.7.0</pekko.version>
 
         <bench.main>io.barrel.p2p.benchmarks.others.Pairs</bench.main>
         <bench.systems/>
@@ -64,30 +63,6 @@
             <groupId>com.hazelcast</groupId>
             <artifactId>hazelcast</artifactId>
             <version>${hazelcast.version}</version>
-        </dependency>
-        <!-- In the version that Spring Boot manages, as Netty is. -->
-        <dependency>
-            <groupId>io.grpc</groupId>
-            <artifactId>grpc-api</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.grpc</groupId>
-            <artifactId>grpc-stub</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.grpc</groupId>
-            <artifactId>grpc-netty-shaded</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-cluster-tools_2.13</artifactId>
-            <version>${pekko.version}</version>
-        </dependency>
-        <!-- BoringSSL for raw TCP, as QUIC has it. -->
-        <dependency>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-tcnative-boringssl-static</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <!-- For the Spring Boot applications of Paced. -->
         <dependency>

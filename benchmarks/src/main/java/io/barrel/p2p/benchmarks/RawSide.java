@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** QUIC alone. */
-public final class RawSide implements Side {
+final class RawSide implements Side {
 
     private final RawClient client;
     private final RawConnection connection;
 
     /** Connects to the server on the given port. */
-    public RawSide(int port) throws InterruptedException {
+    RawSide(int port) throws InterruptedException {
         client = new RawClient(port);
         connection = Side.get(client.connect());
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of a {@link RawClient} and its stream, or of {@link RawTcp}. Any thread. */
+/** A connection of a {@link RawClient} and its stream. Any thread. */
 public final class RawConnection implements AutoCloseable {
 
     private final Channel channel;

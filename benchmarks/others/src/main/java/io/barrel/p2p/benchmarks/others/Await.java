@@ -9,7 +9,6 @@ import java.util.function.IntSupplier;
 /** Waits for what a system tells only if asked. Times are those of {@link System#nanoTime}. */
 final class Await {
 
-    /** Pekko takes half as long to remove a member. */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(10);

@@ -14,11 +14,6 @@ interface Clusters {
      */
     Member start(Place place, Consumer<ByteBuffer> heard) throws Exception;
 
-    /** Whether members have a {@link Member#map}. */
-    default boolean hasMap() {
-        return true;
-    }
-
     /** Whether members run the job of {@link Member#campaign}. */
     default boolean hasJobs() {
         return false;

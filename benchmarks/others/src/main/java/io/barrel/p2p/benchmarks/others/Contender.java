@@ -2,17 +2,10 @@ package io.barrel.p2p.benchmarks.others;
 
 import com.hazelcast.core.Hazelcast;
 import io.barrel.p2p.membership.HyParViewConfig;
-import io.grpc.ManagedChannel;
-import java.util.Optional;
-import org.apache.pekko.actor.ActorSystem;
 import org.jgroups.JChannel;
 
 /** The systems that are compared. */
 enum Contender {
-    /** A reference: QUIC alone. */
-    RAW_QUIC("Raw QUIC"),
-    /** A reference: TCP and TLS alone. */
-    RAW_TCP("Raw TCP, TLS"),
     /** This library. */
     BARREL("Barrel P2P"),
     /** This library, in which up to ten members are all neighbours. */
@@ -20,11 +13,7 @@ enum Contender {
     /** JGroups over TCP and TLS. */
     JGROUPS("JGroups " + version(JChannel.class) + ", TLS"),
     /** Hazelcast's open edition, which has no TLS. */
-    HAZELCAST("Hazelcast " + version(Hazelcast.class) + ", no TLS"),
-    /** gRPC over TLS. */
-    GRPC("gRPC " + version(ManagedChannel.class) + ", TLS"),
-    /** Pekko's Artery over TCP and TLS. */
-    PEKKO("Pekko " + version(ActorSystem.class) + ", TLS");
+    HAZELCAST("Hazelcast " + version(Hazelcast.class) + ", no TLS");
 
     private final String title;
 
@@ -42,28 +31,18 @@ enum Contender {
 
     Calls calls() {
         return switch (this) {
-            case RAW_QUIC -> new RawQuicCalls();
-            case RAW_TCP -> new RawTcpCalls();
             case BARREL, BARREL_MESH -> new BarrelCalls();
             case JGROUPS -> new JGroupsCalls();
             case HAZELCAST -> new HazelcastCalls();
-            case GRPC -> new GrpcCalls();
-            case PEKKO -> new PekkoCalls();
         };
     }
 
-    /** Empty if the system has none. */
-    Optional<Clusters> clusters() {
+    Clusters clusters() {
         return switch (this) {
-            case BARREL ->
-                Optional.of(new BarrelClusters(HyParViewConfig.builder().build()));
-            case BARREL_MESH ->
-                Optional.of(new BarrelClusters(
-                        HyParViewConfig.builder().activeSize(9).build()));
-            case JGROUPS -> Optional.of(new JGroupsClusters());
-            case HAZELCAST -> Optional.of(new HazelcastClusters());
-            case PEKKO -> Optional.of(new PekkoClusters());
-            case RAW_QUIC, RAW_TCP, GRPC -> Optional.empty();
+            case BARREL -> new BarrelClusters(HyParViewConfig.builder().build());
+            case BARREL_MESH -> new BarrelClusters(HyParViewConfig.builder().activeSize(9).build());
+            case JGROUPS -> new JGroupsClusters();
+            case HAZELCAST -> new HazelcastClusters();
         };
     }
 }

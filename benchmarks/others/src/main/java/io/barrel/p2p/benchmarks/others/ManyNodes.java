@@ -37,7 +37,6 @@ public final class ManyNodes {
         Settings settings = Settings.ofSystem();
         Set<Row> rows = Chosen.of("bench.rows", Row.class);
         List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
-        order.removeIf(contender -> contender.clusters().isEmpty());
         Results results = new Results(order.stream().map(Contender::title).toList());
         String where = Namespaces.CHOSEN ? " processes in network namespaces" : " processes on loopback";
         for (int round = 1; round <= settings.rounds(); round++) {
@@ -62,9 +61,7 @@ public final class ManyNodes {
             long begun = System.nanoTime();
             results.add(new Figure("Started, until each knows all", "s"), Results.seconds(begun, cluster.form()));
             for (Row row : rows) {
-                if (cluster.system().hasMap() || (row != Row.WRITE && row != Row.KEYS)) {
-                    measure(row, cluster, settings, results);
-                }
+                measure(row, cluster, settings, results);
             }
         }
     }

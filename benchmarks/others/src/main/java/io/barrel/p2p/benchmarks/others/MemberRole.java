@@ -49,7 +49,7 @@ final class MemberRole implements Worker.Role {
 
     /** Starts the member. */
     MemberRole(Contender contender, Place place) throws Exception {
-        member = contender.clusters().orElseThrow().start(place, this::hear);
+        member = contender.clusters().start(place, this::hear);
     }
 
     private void hear(ByteBuffer payload) {

@@ -15,7 +15,7 @@ enum Middleware {
     HAZELCAST("Hazelcast, no TLS", 3, "hazelcast");
 
     /** Jars of the other benchmarks that Spring Boot or Netty would detect. */
-    private static final Pattern UNUSED = Pattern.compile("grpc|gson|protobuf-java|tcnative");
+    private static final Pattern UNUSED = Pattern.compile("protobuf-java");
 
     private final String title;
     private final int applications;

@@ -59,7 +59,7 @@ final class RunningCluster {
     }
 
     Clusters system() {
-        return contender.clusters().orElseThrow();
+        return contender.clusters();
     }
 
     int size() {

@@ -16,7 +16,6 @@ final class Window {
     /** As many as the workloads let wait with this library. */
     static final int MOST_BYTES = 2 << 20;
 
-    /** Pekko drops messages when 3,072 wait. */
     private static final int MOST_MESSAGES = 2_048;
 
     private final Supplier<CompletableFuture<Counts>> received;
