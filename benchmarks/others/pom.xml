@@ -26,17 +26,16 @@
         <bench.systems/>
         <bench.members>10</bench.members>
         <bench.rows/>
-        <bench.namespaces>false</bench.namespaces>
+        <bench.delays>0,0.5,1</bench.delays>
         <bench.kills>4</bench.kills>
         <bench.rest>5</bench.rest>
         <bench.fresh>5</bench.fresh>
-        <bench.baselines/>
-        <bench.realtime>false</bench.realtime>
-        <bench.share>1</bench.share>
+        <bench.from>1</bench.from>
+        <bench.idle>5</bench.idle>
         <bench.options/>
         <bench.rounds>5</bench.rounds>
         <bench.seconds>3</bench.seconds>
-        <bench.warmup>6</bench.warmup>
+        <bench.limit>400</bench.limit>
         <bench.output>${project.build.directory}/bench/${bench.main}.md</bench.output>
     </properties>
 
@@ -120,20 +119,21 @@
                         <configuration>
                             <executable>${java.home}/bin/java</executable>
                             <arguments>
+                                <!-- The process that only coordinates must not take a core to compile. -->
+                                <argument>-XX:TieredStopAtLevel=1</argument>
                                 <argument>-Dbench.systems=${bench.systems}</argument>
                                 <argument>-Dbench.members=${bench.members}</argument>
                                 <argument>-Dbench.rows=${bench.rows}</argument>
-                                <argument>-Dbench.namespaces=${bench.namespaces}</argument>
+                                <argument>-Dbench.delays=${bench.delays}</argument>
                                 <argument>-Dbench.kills=${bench.kills}</argument>
                                 <argument>-Dbench.rest=${bench.rest}</argument>
                                 <argument>-Dbench.fresh=${bench.fresh}</argument>
-                                <argument>-Dbench.baselines=${bench.baselines}</argument>
-                                <argument>-Dbench.realtime=${bench.realtime}</argument>
-                                <argument>-Dbench.share=${bench.share}</argument>
+                                <argument>-Dbench.from=${bench.from}</argument>
+                                <argument>-Dbench.idle=${bench.idle}</argument>
                                 <argument>-Dbench.options=${bench.options}</argument>
                                 <argument>-Dbench.rounds=${bench.rounds}</argument>
                                 <argument>-Dbench.seconds=${bench.seconds}</argument>
-                                <argument>-Dbench.warmup=${bench.warmup}</argument>
+                                <argument>-Dbench.limit=${bench.limit}</argument>
                                 <argument>-Dbench.output=${bench.output}</argument>
                                 <argument>-classpath</argument>
                                 <classpath/>

@@ -14,7 +14,8 @@ public final class Jvm {
         return of(program, System.getProperty("java.class.path"), options, arguments);
     }
 
-    static ProcessBuilder of(Class<?> program, String classPath, List<String> options, List<String> arguments) {
+    /** The command for a program, with that class path. */
+    public static ProcessBuilder of(Class<?> program, String classPath, List<String> options, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("--enable-native-access=ALL-UNNAMED");

@@ -13,8 +13,8 @@ final class Arrivals {
 
     private static final Duration LOST_AFTER = Duration.ofSeconds(15);
 
-    /** Five minutes take 120,000 sequence numbers; the rest is for the unpaced caller. */
-    private static final int CAPACITY = 500_000;
+    /** Enough for a warm-up of 20 minutes. */
+    private static final int CAPACITY = 2_000_000;
 
     private final AtomicLongArray times = new AtomicLongArray(CAPACITY);
     private final AtomicInteger duplicates = new AtomicInteger();

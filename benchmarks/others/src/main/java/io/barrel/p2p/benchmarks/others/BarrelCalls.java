@@ -18,7 +18,7 @@ final class BarrelCalls implements Calls {
         return new NodeSide(ofThisProcess(directory), contact, contact);
     }
 
-    /** The nodes of a {@link Baseline} run at the same time. */
+    /** The nodes of another {@link Variant} run at the same time. */
     private static Path ofThisProcess(Path directory) {
         return directory.resolve(Long.toString(ProcessHandle.current().pid()));
     }

@@ -67,7 +67,7 @@ final class BarrelOperations implements Operations {
             case CALL -> arrivals.add(pricing.price(number));
             case EVICTION -> cache.evict(number);
             case BROADCAST -> template.publish(NAME, Price.numbered(number));
-            case WRITE -> map.put(Integer.toString(number), Price.numbered(number));
+            case WRITE -> map.put(Integer.toString(number % KEYS), Price.numbered(number));
         }
     }
 

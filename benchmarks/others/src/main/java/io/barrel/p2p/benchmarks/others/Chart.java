@@ -72,7 +72,7 @@ final class Chart {
         text("system", x - 5, y, title);
         svg.append("<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
                 .formatted(
-                        title.equals(Contender.BARREL.title()) ? "own" : "other",
+                        title.startsWith(Contender.BARREL.title()) ? "own" : "other",
                         x,
                         y + 2,
                         Math.round(scale * median),

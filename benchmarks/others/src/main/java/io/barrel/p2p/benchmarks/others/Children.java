@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ final class Children implements AutoCloseable {
     private final WorkDirectory work;
     private final Path log;
     private final List<String> options;
-    private final List<Child> children = new ArrayList<>();
+    private final List<Child> children = new CopyOnWriteArrayList<>();
 
     private Children(WorkDirectory work, Path log, List<String> options) {
         this.work = work;
@@ -43,45 +44,30 @@ final class Children implements AutoCloseable {
     static Children create(Settings settings, List<String> options) throws IOException, GeneralSecurityException {
         WorkDirectory work = WorkDirectory.create();
         Keys.in(work.path()).create();
-        List<String> all = Stream.concat(options.stream(), Stream.of(MORE_OPTIONS.split(" ", -1)))
+        List<String> all = Stream.of(Usage.OPTIONS, options, List.of(MORE_OPTIONS.split(" ", -1)))
+                .flatMap(List::stream)
                 .filter(option -> !option.isEmpty())
                 .toList();
         return new Children(work, settings.output().resolveSibling("others.log"), all);
     }
 
-    /**
-     * Starts a {@link Worker} with the same Java and class path as this process.
-     *
-     * @param launcher stands before its command
-     * @param role the kind of its role
-     * @param more what the role takes
-     */
-    Child start(List<String> launcher, Contender contender, String role, List<String> more) throws IOException {
-        ProcessBuilder builder = worker(contender, role, more);
-        builder.command().addAll(0, launcher);
-        return start(builder);
+    /** The command of a {@link Worker}, with the kind of its role and what the role takes. */
+    ProcessBuilder worker(Variant<Contender> variant, String role, List<String> more) {
+        List<String> arguments = new ArrayList<>(
+                List.of(variant.system().name(), role, work.path().toString()));
+        arguments.addAll(more);
+        return java(Worker.class, variant, Child.ACCESS, arguments);
     }
 
-    /** The command of a {@link Worker}. */
-    ProcessBuilder worker(Contender contender, String role, List<String> more) {
-        List<String> arguments = Stream.concat(
-                        Stream.of(contender.name(), role, work.path().toString()), more.stream())
-                .toList();
+    /** The command of a program with the jars of a variant. */
+    ProcessBuilder java(Class<?> program, Variant<?> variant, List<String> moreOptions, List<String> arguments) {
+        String classPath =
+                variant.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         return Jvm.of(
-                Worker.class,
-                Stream.concat(Child.ACCESS.stream(), options.stream()).toList(),
+                program,
+                classPath,
+                Stream.concat(moreOptions.stream(), options.stream()).toList(),
                 arguments);
-    }
-
-    /** Starts a program with a class path of its own. */
-    Child start(Class<?> program, List<Path> classPath, List<String> arguments) throws IOException {
-        return start(Jvm.of(program, options, arguments), classPath);
-    }
-
-    Child start(ProcessBuilder builder, List<Path> classPath) throws IOException {
-        String joined = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-        builder.command().set(builder.command().indexOf("-classpath") + 1, joined);
-        return start(builder);
     }
 
     Child start(ProcessBuilder builder) throws IOException {
@@ -94,9 +80,14 @@ final class Children implements AutoCloseable {
         return work.path();
     }
 
+    /** Any thread may call this. */
+    void kill() {
+        children.forEach(Child::kill);
+    }
+
     @Override
     public void close() throws IOException {
-        children.forEach(Child::kill);
+        kill();
         children.forEach(Child::close);
         work.close();
     }

@@ -30,6 +30,11 @@ interface Clusters {
             return known();
         }
 
+        /** Whether it has finished moving data after a change of the members. */
+        default boolean isSettled() {
+            return true;
+        }
+
         /** Sends a payload to all members. */
         void broadcast(byte[] payload) throws Exception;
 

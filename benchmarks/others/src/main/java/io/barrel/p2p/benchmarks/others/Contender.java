@@ -5,11 +5,11 @@ import io.barrel.p2p.membership.HyParViewConfig;
 import org.jgroups.JChannel;
 
 /** The systems that are compared. */
-enum Contender {
+enum Contender implements Variant.Subject {
     /** This library. */
     BARREL("Barrel P2P"),
-    /** This library, in which up to ten members are all neighbours. */
-    BARREL_MESH("Barrel P2P, active-size 9"),
+    /** This library, as a full mesh. */
+    BARREL_MESH("Barrel P2P, mesh"),
     /** JGroups over TCP and TLS. */
     JGROUPS("JGroups " + version(JChannel.class) + ", TLS"),
     /** Hazelcast's open edition, which has no TLS. */
@@ -25,7 +25,8 @@ enum Contender {
         return library.getPackage().getImplementationVersion();
     }
 
-    String title() {
+    @Override
+    public String title() {
         return title;
     }
 
@@ -40,7 +41,8 @@ enum Contender {
     Clusters clusters() {
         return switch (this) {
             case BARREL -> new BarrelClusters(HyParViewConfig.builder().build());
-            case BARREL_MESH -> new BarrelClusters(HyParViewConfig.builder().activeSize(9).build());
+            case BARREL_MESH ->
+                new BarrelClusters(HyParViewConfig.builder().activeSize(24).build());
             case JGROUPS -> new JGroupsClusters();
             case HAZELCAST -> new HazelcastClusters();
         };

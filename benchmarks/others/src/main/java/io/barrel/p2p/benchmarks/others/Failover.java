@@ -46,18 +46,18 @@ final class Failover {
         boolean led = leader() == number;
         boolean worked = cluster.ask("job").get(number)[0] != 0;
         Child victim = cluster.remove(number);
-        cluster.tell("lost " + cluster.size() + " " + cluster.port(number));
+        cluster.tell("lost " + cluster.size() + " " + RunningCluster.port(number));
         long killed = System.nanoTime();
         victim.close();
         List<long[]> lost = cluster.hear();
-        results.addEvent(SUSPECTED, Results.seconds(killed, RunningCluster.last(lost, 0)));
-        results.addEvent(GONE, Results.seconds(killed, RunningCluster.last(lost, 1)));
+        results.add(SUSPECTED, Results.seconds(killed, RunningCluster.last(lost, 0)));
+        results.add(GONE, Results.seconds(killed, RunningCluster.last(lost, 1)));
         if (led) {
-            results.addEvent(LEADER, Results.seconds(killed, RunningCluster.last(lost, 2)));
+            results.add(LEADER, Results.seconds(killed, RunningCluster.last(lost, 2)));
         }
         if (worked) {
             Await.each(() -> jobBegun() > killed);
-            results.addEvent(JOB, Results.seconds(killed, jobBegun()));
+            results.add(JOB, Results.seconds(killed, jobBegun()));
         }
     }
 
@@ -70,7 +70,7 @@ final class Failover {
                         .count(),
                 1);
         long port = cluster.ask("leader").get(0)[0];
-        return find(number -> cluster.port(number) == port);
+        return find(number -> RunningCluster.port(number) == port);
     }
 
     /** Waits until the job runs. */

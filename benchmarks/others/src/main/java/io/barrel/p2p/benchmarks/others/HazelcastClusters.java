@@ -31,6 +31,11 @@ final class HazelcastClusters implements Clusters {
         }
 
         @Override
+        public boolean isSettled() {
+            return instance.getPartitionService().isClusterSafe();
+        }
+
+        @Override
         public void broadcast(byte[] payload) {
             topic.publish(payload);
         }
@@ -57,7 +62,7 @@ final class HazelcastClusters implements Clusters {
         public void listen(Consumer<byte[]> listener) {
             map.addEntryListener(new EntryAdapter<>() {
                 @Override
-                public void entryAdded(EntryEvent<String, byte[]> event) {
+                public void onEntryEvent(EntryEvent<String, byte[]> event) {
                     listener.accept(event.getValue());
                 }
             });

@@ -37,6 +37,6 @@ final class HazelcastOperations implements Operations {
 
     @Override
     public void perform(Operation operation, int number) {
-        map.put(Integer.toString(number), json.writeValueAsBytes(Price.numbered(number)));
+        map.put(Integer.toString(number % KEYS), json.writeValueAsBytes(Price.numbered(number)));
     }
 }

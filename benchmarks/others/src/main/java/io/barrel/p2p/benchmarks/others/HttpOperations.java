@@ -47,6 +47,7 @@ final class HttpOperations implements Operations {
     static void configure(SpringApplicationBuilder builder, Place place, boolean tls) {
         builder.sources(HttpOperations.class)
                 .properties(
+                        "server.address=" + place.host(),
                         "server.port=" + place.port(),
                         // By default, every hundredth call would open a connection.
                         "server.tomcat.max-keep-alive-requests=-1",

@@ -1,81 +1,79 @@
 package io.barrel.p2p.benchmarks.others;
 
 import io.barrel.p2p.benchmarks.Samples;
-import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.Workload.Figure;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.function.Supplier;
 
-/** How long broadcasts and writes take to other members. */
+/** How long broadcasts and writes take to the last member, and what they cost. */
 final class Latencies {
 
-    private static final Duration BETWEEN_BROADCASTS = Duration.ofMillis(20);
-    private static final Duration BETWEEN_WRITES = Duration.ofMillis(10);
-    private static final Duration BETWEEN_IN_WARMUP = Duration.ofMillis(2);
-
-    /** So that what the warm-up has left to compile and to send is done. */
-    private static final Duration SETTLING = Duration.ofSeconds(1);
-
-    private static final double MILLI = 1e6;
+    private static final int PER_SECOND = 40;
+    private static final int WARM_UP_PER_SECOND = 400;
 
     private final RunningCluster cluster;
-    private final Settings settings;
+    private final Network network;
+    private final int count;
     private final Results.Column results;
     private int next;
 
-    Latencies(RunningCluster cluster, Settings settings, Results.Column results) {
+    Latencies(RunningCluster cluster, Network network, Duration time, Results.Column results) {
         this.cluster = cluster;
-        this.settings = settings;
+        this.network = network;
+        this.count = Pacer.count(time, PER_SECOND);
         this.results = results;
     }
 
     /** Members take turns. */
-    void broadcasts() {
-        List<long[]> times =
-                measure(number -> cluster.member(number % cluster.size()).ask("publish " + number), BETWEEN_BROADCASTS);
-        report(
-                "Broadcast to the last",
-                times.stream().mapToLong(each -> Arrays.stream(each).max().orElseThrow()));
+    void broadcasts() throws IOException {
+        measure("Broadcast", number -> cluster.member(number % cluster.size()).ask("publish " + number));
     }
 
-    /** The first member writes, and each of the others counts. */
-    void writes() {
+    /** The first member writes. */
+    void writes() throws IOException {
         cluster.ask("listen");
-        List<long[]> times = measure(number -> cluster.member(0).ask("write " + number), BETWEEN_WRITES);
-        report(
-                "Map write seen on another",
-                times.stream().flatMapToLong(each -> Arrays.stream(each).skip(1)));
+        measure("Map write", number -> cluster.member(0).ask("write " + number));
     }
 
-    private List<long[]> measure(IntFunction<String> send, Duration between) {
-        send(send, settings.warmup(), BETWEEN_IN_WARMUP);
-        Await.pass(SETTLING);
-        return send(send, settings.time(), between);
-    }
-
-    /** Returns for each number how long it took to each member. */
-    private List<long[]> send(IntFunction<String> send, Duration time, Duration between) {
-        int first = next;
-        long[] begun = new long[Math.toIntExact(time.dividedBy(between))];
-        for (int i = 0; i < begun.length; i++) {
-            begun[i] = Long.parseLong(send.apply(next++));
-            Await.passUntil(begun[i] + between.toNanos());
+    private void measure(String what, IntFunction<String> operation) throws IOException {
+        WarmUp.run(what, cluster.members(), results, () -> {
+            await(send(operation, WARM_UP_PER_SECOND, WARM_UP_PER_SECOND));
+            await(send(operation, PER_SECOND / 2, PER_SECOND));
+        });
+        for (Delay delay : Delay.CHOSEN) {
+            network.set(delay);
+            await(send(operation, PER_SECOND, PER_SECOND)); // the transports adapt to the new round trip
+            Supplier<Usage> meter = Usage.fromNow(cluster.members());
+            long[] begun = send(operation, count, PER_SECOND);
+            Usage usage = meter.get();
+            String row = what + ", " + delay.title();
+            results.add(row, await(begun), usage.nanos() / count);
+            results.add(new Figure(row + ", packets", "each"), (double) usage.packets() / count);
         }
-        List<long[]> heard = cluster.ask("heard " + first + " " + next);
-        return IntStream.range(0, begun.length)
-                .mapToObj(i ->
-                        heard.stream().mapToLong(member -> member[i] - begun[i]).toArray())
-                .toList();
     }
 
-    private void report(String what, LongStream times) {
+    /** Keeps a fixed schedule, and returns when each operation began. */
+    private long[] send(IntFunction<String> operation, int times, int perSecond) {
+        long origin = System.nanoTime();
+        long[] begun = new long[times];
+        for (int i = 0; i < times; i++) {
+            begun[i] = Long.parseLong(operation.apply(next++));
+            Await.passUntil(origin + TimeUnit.SECONDS.toNanos(i + 1L) / perSecond);
+        }
+        return begun;
+    }
+
+    /** Waits until every member has seen the operations that were sent last, and returns how long each took. */
+    private Samples await(long[] begun) {
+        List<long[]> heard = cluster.ask("heard " + (next - begun.length) + " " + next);
         Samples samples = new Samples();
-        times.forEach(samples::add);
-        results.add(new Figure(what + ", p50", "ms"), samples.percentile(0.5) / MILLI);
-        results.add(new Figure(what + ", p99", "ms"), samples.percentile(0.99) / MILLI);
+        for (int i = 0; i < begun.length; i++) {
+            samples.add(RunningCluster.last(heard, i) - begun[i]);
+        }
+        return samples;
     }
 }

@@ -1,13 +1,9 @@
 package io.barrel.p2p.benchmarks.others;
 
-import io.barrel.p2p.benchmarks.Pair;
 import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.Workload.Figure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -36,54 +32,51 @@ public final class ManyNodes {
     public static void main(String[] arguments) throws IOException, GeneralSecurityException {
         Settings settings = Settings.ofSystem();
         Set<Row> rows = Chosen.of("bench.rows", Row.class);
-        List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
-        Results results = new Results(order.stream().map(Contender::title).toList());
-        String where = Namespaces.CHOSEN ? " processes in network namespaces" : " processes on loopback";
-        for (int round = 1; round <= settings.rounds(); round++) {
-            for (Contender contender : order) {
-                try {
-                    run(contender, rows, settings, results.of(contender.title()));
-                } catch (IOException | RuntimeException e) {
-                    results.fail(contender.title(), e);
-                }
-                results.write(settings.output(), Pair.heading(round + " rounds of " + MEMBERS + where));
-            }
-            Collections.rotate(order, -1);
-        }
-        System.out.println(Files.readString(settings.output()));
+        Rounds.run(
+                settings,
+                Variant.chosen(Contender.class),
+                MEMBERS + 1,
+                OPTIONS,
+                (variant, children, network, results) -> {
+                    RunningCluster cluster = new RunningCluster(variant, children, MEMBERS);
+                    Results.Column table = results.in(MEMBERS + " members");
+                    long begun = System.nanoTime();
+                    table.add(new Figure("Started, until each knows all", "s"), Results.seconds(begun, cluster.form()));
+                    Latencies latencies = new Latencies(cluster, network, settings.time(), table);
+                    for (Row row : rows) {
+                        network.set(Delay.NONE);
+                        switch (row) {
+                            case BROADCAST -> latencies.broadcasts();
+                            case REST -> Rest.measure(cluster, table);
+                            case WRITE -> latencies.writes();
+                            case KILL -> new Failover(cluster, results.in("Failover after a kill")).measure();
+                            case KEYS -> newMembers(cluster, network, results.in("A new member has 100,000 keys"));
+                        }
+                    }
+                });
     }
 
-    private static void run(Contender contender, Set<Row> rows, Settings settings, Results.Column results)
-            throws IOException, GeneralSecurityException {
-        try (Network network = Network.chosen(MEMBERS + 1);
-                Children children = Children.create(settings, OPTIONS)) {
-            RunningCluster cluster = new RunningCluster(contender, children, network, MEMBERS);
-            long begun = System.nanoTime();
-            results.add(new Figure("Started, until each knows all", "s"), Results.seconds(begun, cluster.form()));
-            for (Row row : rows) {
-                measure(row, cluster, settings, results);
-            }
-        }
-    }
-
-    private static void measure(Row row, RunningCluster cluster, Settings settings, Results.Column results)
-            throws IOException {
-        switch (row) {
-            case BROADCAST -> new Latencies(cluster, settings, results).broadcasts();
-            case REST -> Rest.measure(cluster, results);
-            case WRITE -> new Latencies(cluster, settings, results).writes();
-            case KILL -> new Failover(cluster, results).measure();
-            case KEYS -> newMember(cluster, results);
-        }
-    }
-
-    private static void newMember(RunningCluster cluster, Results.Column results) throws IOException {
+    /** Only the members that serve the keys are warm: a new member is a new JVM. */
+    private static void newMembers(RunningCluster cluster, Network network, Results.Column results) throws IOException {
         cluster.ask("open");
         cluster.member(0).ask("fill " + KEYS);
         cluster.ask("keys " + KEYS);
-        long[] times = RunningCluster.numbers(cluster.start(MEMBERS).ask("fetch " + KEYS));
-        results.add(
-                new Figure("New member has 100,000 keys, from its start", "s"), Results.seconds(times[0], times[2]));
-        results.add(new Figure("New member has 100,000 keys, from its join", "s"), Results.seconds(times[1], times[2]));
+        WarmUp.run("New members", cluster.members(), results, () -> fetch(cluster));
+        for (Delay delay : Delay.CHOSEN) {
+            network.set(delay);
+            long[] times = fetch(cluster);
+            results.add(new Figure(delay.title() + ", from its start", "s"), Results.seconds(times[0], times[2]));
+            results.add(new Figure(delay.title() + ", from its join", "s"), Results.seconds(times[1], times[2]));
+        }
+    }
+
+    /** Lets a new member fetch the keys, kills it, and waits until the others have removed it. */
+    private static long[] fetch(RunningCluster cluster) throws IOException {
+        long[] times;
+        try (Child newcomer = cluster.startNewcomer()) {
+            times = RunningCluster.numbers(newcomer.ask("fetch " + KEYS));
+        }
+        cluster.ask("settled " + MEMBERS);
+        return times;
     }
 }

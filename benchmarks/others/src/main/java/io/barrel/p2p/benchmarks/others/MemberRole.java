@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * members 10     when it knew and trusted so many members
+ * settled 10     when it knew so many members, and moved no more data because of one that has left
  * publish 7      when it began to broadcast this number
  * listen         (nothing, once it listens to the map)
  * write 7        when it began to write this number to the map
- * heard 0 200    when it had each of these numbers
+ * heard 0 200    when it had each of these numbers, which it then forgets
  * collect        (nothing, after a collection of its heap)
  * campaign       (nothing, once it stands for leader and offers to run the job)
  * leader         the port of the leader, once there is one
@@ -66,6 +67,7 @@ final class MemberRole implements Worker.Role {
     private long[] answer(String request, int[] numbers) throws Exception {
         return switch (request) {
             case "members" -> new long[] {Await.until(member::trusted, numbers[0])};
+            case "settled" -> Await.each(() -> member.known() == numbers[0] && member.isSettled());
             case "publish" -> {
                 long begun = System.nanoTime();
                 member.broadcast(payload(numbers[0]));
@@ -73,7 +75,7 @@ final class MemberRole implements Worker.Role {
             }
             case "write" -> {
                 long begun = System.nanoTime();
-                map().put(key(numbers[0]), payload(numbers[0]));
+                map().put(key(numbers[0] % Operations.KEYS), payload(numbers[0]));
                 yield sent(numbers[0], begun);
             }
             case "heard" ->
@@ -103,10 +105,7 @@ final class MemberRole implements Worker.Role {
 
     private void act(String request, int[] numbers) throws InterruptedException {
         switch (request) {
-            case "listen" -> {
-                heard.clear();
-                map().listen(value -> hear(ByteBuffer.wrap(value)));
-            }
+            case "listen" -> map().listen(value -> hear(ByteBuffer.wrap(value)));
             case "open" -> map();
             case "collect" -> System.gc();
             case "campaign" -> member.campaign(this::runJob);
@@ -123,7 +122,7 @@ final class MemberRole implements Worker.Role {
 
     private long heardAt(int number) {
         Await.each(() -> heard.containsKey(number));
-        return Objects.requireNonNull(heard.get(number));
+        return Objects.requireNonNull(heard.remove(number));
     }
 
     private boolean isLedByAnother(int port) {

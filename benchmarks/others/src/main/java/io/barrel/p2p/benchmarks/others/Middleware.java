@@ -6,16 +6,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The systems that {@link Paced} compares. */
-enum Middleware {
+enum Middleware implements Variant.Subject {
     BARREL("Barrel P2P", 3, "barrel-p2p-spring-boot-starter"),
     HTTP("RestClient, no TLS", 2, "httpclient5"),
     HTTPS("RestClient, TLS", 2, "httpclient5"),
     REDIS("Redis pub/sub, no TLS", 3, RedisOperations.JARS),
     REDIS_TLS("Redis pub/sub, TLS", 3, RedisOperations.JARS),
     HAZELCAST("Hazelcast, no TLS", 3, "hazelcast");
-
-    /** Jars of the other benchmarks that Spring Boot or Netty would detect. */
-    private static final Pattern UNUSED = Pattern.compile("protobuf-java");
 
     private final String title;
     private final int applications;
@@ -27,7 +24,8 @@ enum Middleware {
         this.jars = Pattern.compile(jars);
     }
 
-    String title() {
+    @Override
+    public String title() {
         return title;
     }
 
@@ -45,7 +43,8 @@ enum Middleware {
     }
 
     /** The class path of this process without the other systems, so that Spring Boot configures none of them. */
-    List<Path> classPath() {
+    @Override
+    public List<Path> classPath() {
         return Children.CLASS_PATH.stream()
                 .filter(entry -> includes(entry.getFileName().toString()))
                 .toList();
@@ -53,8 +52,7 @@ enum Middleware {
 
     private boolean includes(String jar) {
         return jars.matcher(jar).find()
-                || (!UNUSED.matcher(jar).find()
-                        && Stream.of(values())
-                                .noneMatch(other -> other.jars.matcher(jar).find()));
+                || Stream.of(values())
+                        .noneMatch(other -> other.jars.matcher(jar).find());
     }
 }

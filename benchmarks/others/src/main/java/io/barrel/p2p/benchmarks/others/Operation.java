@@ -5,9 +5,9 @@ import java.util.List;
 /** What {@link Paced} measures. Process 0 sends. */
 enum Operation {
     CALL("Call"),
-    EVICTION("Eviction seen on the last"),
-    BROADCAST("Broadcast seen on the last"),
-    WRITE("Map write seen on the last");
+    EVICTION("Eviction"),
+    BROADCAST("Broadcast"),
+    WRITE("Map write");
 
     private final String title;
 

@@ -6,6 +6,9 @@ interface Operations {
     /** The name of the service, cache, topic and map. */
     String NAME = "prices";
 
+    /** Writes cycle through so many keys, so that a longer warm-up does not leave a larger map. */
+    int KEYS = 10_000;
+
     /** Performs an operation that the system {@linkplain Middleware#supports supports}. */
     void perform(Operation operation, int number);
 

@@ -2,10 +2,8 @@ package io.barrel.p2p.benchmarks.others;
 
 import io.barrel.p2p.benchmarks.WebApplication;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -58,23 +56,17 @@ public final class PacedApplication implements Worker.Role {
                 IntStream.range(numbers[0], numbers[0] + numbers[1]).forEach(context.getBean(CachedPrices.class)::load);
                 yield "";
             }
-            case "paced" -> keep(pacer.paced(action(Operation.valueOf(words[4])), numbers[0], numbers[1], numbers[2]));
-            case "unpaced" -> keep(Pacer.unpaced(action(Operation.CALL), numbers[0], Duration.ofMillis(numbers[1])));
+            case "paced" -> {
+                Operation operation = Operation.valueOf(words[4]);
+                starts = pacer.paced(
+                        number -> operations.perform(operation, number), numbers[0], numbers[1], numbers[2]);
+                yield ""; // formatting the times now would count as CPU time of the operation
+            }
             case "await" -> arrivals.await(numbers[0], numbers[1]) + " " + arrivals.takeDuplicates();
             case "starts" -> text(LongStream.of(starts));
             case "arrivals" -> text(arrivals.times(numbers[0], numbers[1]));
             default -> throw new IllegalArgumentException("not a request: " + request);
         };
-    }
-
-    private IntConsumer action(Operation operation) {
-        return number -> operations.perform(operation, number);
-    }
-
-    /** Answers only with their count: formatting them now would count as CPU time of the operation. */
-    private String keep(long[] times) {
-        starts = times;
-        return Integer.toString(times.length);
     }
 
     private static String text(LongStream times) {

@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.stream.LongStream;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /** Runs an operation with consecutive sequence numbers, and returns when each started. */
@@ -56,15 +55,8 @@ final class Pacer {
         return System.nanoTime();
     }
 
-    /** One after the other, on this thread. */
-    static long[] unpaced(IntConsumer operation, int first, Duration time) {
-        LongStream.Builder starts = LongStream.builder();
-        long end = System.nanoTime() + time.toNanos();
-        int number = first;
-        for (long now = System.nanoTime(); now - end < 0; now = System.nanoTime()) {
-            starts.add(now);
-            operation.accept(number++);
-        }
-        return starts.build().toArray();
+    /** How many operations fill that time. */
+    static int count(Duration time, int perSecond) {
+        return Math.toIntExact(time.multipliedBy(perSecond).toSeconds());
     }
 }

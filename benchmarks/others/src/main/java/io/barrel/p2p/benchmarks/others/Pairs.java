@@ -5,7 +5,6 @@ import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.Workload.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). For the warm
@@ -32,30 +30,15 @@ public final class Pairs {
     private final Settings settings = Settings.ofSystem();
 
     /** Each round begins with the next one. One that fails is left out from then on. */
-    private final List<Column> order = new ArrayList<>(Column.chosen());
+    private final List<Variant<Contender>> order = new ArrayList<>(Variant.chosen(Contender.class));
 
     private final Results results =
-            new Results(order.stream().map(Column::title).toList());
-    private final Map<Column, Child> warmCallers = new HashMap<>();
+            new Results(order.stream().map(Variant::title).toList());
+    private final Map<Variant<Contender>, Ends> warmEnds = new HashMap<>();
 
     private Pairs() {}
 
-    /** A system, and the jars that it runs with. */
-    private record Column(String title, Contender contender, List<Path> classPath) {
-
-        static List<Column> chosen() {
-            Stream<Column> systems = Chosen.of("bench.systems", Contender.class).stream()
-                    .map(contender -> new Column(contender.title(), contender, Children.CLASS_PATH));
-            Stream<Column> baselines = Baseline.chosen()
-                    .map(baseline ->
-                            new Column(baseline.title(), Contender.BARREL, baseline.replaceIn(Children.CLASS_PATH)));
-            return Stream.concat(systems, baselines).toList();
-        }
-
-        Child start(Children children, String role, List<String> arguments) throws IOException {
-            return children.start(children.worker(contender, role, arguments), classPath);
-        }
-    }
+    private record Ends(Child caller, Child called) {}
 
     /** The names of the {@link Pair#MESSAGES}. */
     private enum Row {
@@ -74,7 +57,7 @@ public final class Pairs {
 
     /** Something that is done with each system. */
     private interface Step {
-        void take(Column column) throws IOException, GeneralSecurityException;
+        void take(Variant<Contender> variant) throws IOException, GeneralSecurityException;
     }
 
     /** Measures with the settings of the system properties, and prints the results. */
@@ -85,64 +68,73 @@ public final class Pairs {
     private void run() throws IOException, GeneralSecurityException {
         try (Children children = Children.create(settings, OPTIONS)) {
             if (settings.rounds() > 0) {
-                inTurn(1, column -> warmCallers.put(column, caller(column, children)));
+                inTurn(1, variant -> warmEnds.put(variant, start(variant, children)));
             }
             for (Row row : Chosen.of("bench.rows", Row.class)) {
                 if (settings.rounds() > 0) {
                     warm(row);
                 }
-                inTurn(FRESH_ROUNDS, column -> fresh(row, column));
+                inTurn(FRESH_ROUNDS, variant -> fresh(row, variant));
             }
         }
         System.out.println(Files.readString(settings.output()));
     }
 
     private void warm(Row row) throws IOException, GeneralSecurityException {
-        inTurn(1, column -> warmCaller(column).ask(CallerRole.request(row.workload, settings.warmup())));
-        inTurn(settings.rounds(), column -> measure(row, column, warmCaller(column), settings.time(), ""));
+        String what = Pair.MESSAGES.get(row.workload).figures().get(0).what().replace(", p50", "");
+        inTurn(1, variant -> {
+            Ends ends = warmEnds(variant);
+            WarmUp.run(
+                    what,
+                    List.of(ends.caller(), ends.called()),
+                    results.of(variant.title()),
+                    () -> ends.caller().ask(CallerRole.request(row.workload, settings.time())));
+        });
+        inTurn(settings.rounds(), variant -> measure(row, variant, warmEnds(variant), settings.time(), ""));
     }
 
-    private Child warmCaller(Column column) {
-        return Objects.requireNonNull(warmCallers.get(column));
+    private Ends warmEnds(Variant<Contender> variant) {
+        return Objects.requireNonNull(warmEnds.get(variant));
     }
 
-    private void fresh(Row row, Column column) throws IOException, GeneralSecurityException {
+    private void fresh(Row row, Variant<Contender> variant) throws IOException, GeneralSecurityException {
         try (Children children = Children.create(settings, OPTIONS)) {
-            measure(row, column, caller(column, children), FIRST, ", first " + FIRST.toSeconds() + " s");
+            measure(row, variant, start(variant, children), FIRST, ", first " + FIRST.toSeconds() + " s");
         }
     }
 
     /** Starts both processes, and returns when the caller is connected. */
-    private static Child caller(Column column, Children children) throws IOException {
-        Child called = column.start(children, CalledRole.KIND, List.of());
-        Child caller = column.start(children, CallerRole.KIND, List.of(called.ask("contact")));
+    private static Ends start(Variant<Contender> variant, Children children) throws IOException {
+        Child called = children.start(children.worker(variant, CalledRole.KIND, List.of()));
+        Child caller = children.start(children.worker(variant, CallerRole.KIND, List.of(called.ask("contact"))));
         caller.ask(CallerRole.READY);
-        return caller;
+        return new Ends(caller, called);
     }
 
-    private void measure(Row row, Column column, Child caller, Duration time, String when) {
-        String[] values = caller.ask(CallerRole.request(row.workload, time)).split(" ", -1);
+    private void measure(Row row, Variant<Contender> variant, Ends ends, Duration time, String when) {
+        String[] values =
+                ends.caller().ask(CallerRole.request(row.workload, time)).split(" ", -1);
         List<Figure> figures = Pair.MESSAGES.get(row.workload).figures();
         for (int i = 0; i < values.length; i++) {
             Figure figure =
                     new Figure(figures.get(i).what() + when, figures.get(i).unit());
-            results.of(column.title()).add(figure, Double.parseDouble(values[i]));
+            results.of(variant.title()).add(figure, Double.parseDouble(values[i]));
         }
     }
 
     /** In turn, so that a disturbance of the machine affects all. */
     private void inTurn(int rounds, Step step) throws IOException, GeneralSecurityException {
         for (int round = 0; round < rounds; round++) {
-            for (Column column : List.copyOf(order)) {
+            for (Variant<Contender> variant : List.copyOf(order)) {
                 try {
-                    step.take(column);
+                    step.take(variant);
                 } catch (IllegalStateException e) {
-                    order.remove(column);
-                    results.fail(column.title(), e);
+                    order.remove(variant);
+                    results.of(variant.title()).note("failed: " + e.getMessage());
                 }
             }
             Collections.rotate(order, -1);
-            results.write(settings.output(), Pair.heading(settings));
+            results.write(settings.output(), Pair.heading(settings.rounds() + " rounds"));
         }
     }
 }

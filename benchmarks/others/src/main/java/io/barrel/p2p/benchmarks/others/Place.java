@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,18 +17,15 @@ import java.util.stream.Stream;
  */
 record Place(InetSocketAddress address, List<InetSocketAddress> contacts, Path directory) {
 
-    /** The only address to which anything is bound or connected, except in the namespaces of a {@link Network}. */
-    static final String LOOPBACK = "127.0.0.1";
-
     /** The first member of a cluster on loopback. */
     static Place first(Path directory) {
-        InetSocketAddress address = free(1).get(0);
+        InetSocketAddress address = free();
         return new Place(address, List.of(address), directory);
     }
 
     /** One that joins the member at that port of loopback. */
     static Place joining(String port, Path directory) {
-        return new Place(free(1).get(0), List.of(loopback(Integer.parseInt(port))), directory);
+        return new Place(free(), List.of(loopback(Integer.parseInt(port))), directory);
     }
 
     /** The place whose {@link #arguments} these are. */
@@ -41,20 +37,10 @@ record Place(InetSocketAddress address, List<InetSocketAddress> contacts, Path d
         return new Place(all.get(0), all.subList(1, all.size()), directory);
     }
 
-    /** Addresses on loopback that are free now. */
-    static List<InetSocketAddress> free(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            List<InetSocketAddress> addresses = sockets.stream()
-                    .map(socket -> loopback(socket.getLocalPort()))
-                    .toList();
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-            return addresses;
+    /** An address on loopback that is free now. */
+    private static InetSocketAddress free() {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return loopback(socket.getLocalPort());
         } catch (IOException e) {
             throw new IllegalStateException("No port is free", e);
         }
@@ -71,7 +57,7 @@ record Place(InetSocketAddress address, List<InetSocketAddress> contacts, Path d
                 .toList();
     }
 
-    private static String text(InetSocketAddress address) {
+    static String text(InetSocketAddress address) {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 

@@ -34,12 +34,11 @@ final class RedisOperations implements Operations {
         this.json = json;
     }
 
-    /** The server has the first of the addresses. */
     static void configure(SpringApplicationBuilder builder, Place place, boolean tls) {
         builder.sources(RedisOperations.class, CachedPrices.Caching.class)
                 .properties(
                         "spring.cache.type=caffeine",
-                        "spring.data.redis.url=redis://" + place.addresses().get(0));
+                        "spring.data.redis.url=redis://" + Place.text(Network.address(Deployment.SERVER)));
         if (tls) {
             builder.properties(
                     "spring.data.redis.ssl.bundle=redis",

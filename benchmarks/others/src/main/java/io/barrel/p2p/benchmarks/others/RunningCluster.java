@@ -13,18 +13,17 @@ import java.util.stream.IntStream;
 /** The processes of one cluster, each in the {@link MemberRole}, by their numbers from 0. */
 final class RunningCluster {
 
-    private final Contender contender;
+    private final Variant<Contender> variant;
     private final Children children;
-    private final Network network;
     private final List<InetSocketAddress> contacts;
     private final Map<Integer, Child> members = new TreeMap<>();
+    private int newcomers;
 
     /** None runs yet. */
-    RunningCluster(Contender contender, Children children, Network network, int size) {
-        this.contender = contender;
+    RunningCluster(Variant<Contender> variant, Children children, int size) {
+        this.variant = variant;
         this.children = children;
-        this.network = network;
-        this.contacts = IntStream.range(0, size).mapToObj(network::address).toList();
+        this.contacts = IntStream.range(0, size).mapToObj(Network::address).toList();
     }
 
     /** Starts one member and then all others at once, so none founds its own cluster. Returns when each knew all. */
@@ -42,10 +41,21 @@ final class RunningCluster {
     }
 
     private Child start(int number, List<InetSocketAddress> known) throws IOException {
-        List<String> place = Place.arguments(network.address(number), known);
-        Child child = children.start(network.launcher(number), contender, MemberRole.KIND, place);
+        Child child = launch(number, Network.address(number), known);
         members.put(number, child);
         return child;
+    }
+
+    /** Starts a further process on the spare host, with a new port and so without data. The caller closes it. */
+    Child startNewcomer() throws IOException {
+        InetSocketAddress spare = Network.address(contacts.size());
+        return launch(
+                contacts.size(), new InetSocketAddress(spare.getAddress(), spare.getPort() + newcomers++), contacts);
+    }
+
+    private Child launch(int host, InetSocketAddress address, List<InetSocketAddress> known) throws IOException {
+        return children.start(
+                Network.on(host, children.worker(variant, MemberRole.KIND, Place.arguments(address, known))));
     }
 
     /** Waits until each knows and trusts all, and returns when that was. */
@@ -59,15 +69,15 @@ final class RunningCluster {
     }
 
     Clusters system() {
-        return contender.clusters();
+        return variant.system().clusters();
     }
 
     int size() {
         return members.size();
     }
 
-    int port(int number) {
-        return network.address(number).getPort();
+    static int port(int number) {
+        return Network.address(number).getPort();
     }
 
     Child member(int number) {
