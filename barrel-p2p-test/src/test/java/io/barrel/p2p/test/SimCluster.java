@@ -60,10 +60,12 @@ public final class SimCluster {
         return this;
     }
 
-    /** The parameters of all nodes. */
+    /** The parameters of the nodes that start from now on. */
     public SimCluster config(HyParViewConfig newConfig) {
-        requireNotStarted();
         config = newConfig;
+        if (network != null) {
+            network.config(newConfig);
+        }
         return this;
     }
 

@@ -20,7 +20,7 @@ final class SimMachines {
 
     private final SimNetwork network;
     private final SimLinks links;
-    private final HyParViewConfig config;
+    private HyParViewConfig config;
     private final @Nullable SimSettings settings;
     private Map<NodeId, ReplicaEntry> fullRoster = Map.of();
     private long dataBytes = Long.MAX_VALUE;
@@ -31,6 +31,10 @@ final class SimMachines {
         this.links = links;
         this.config = config;
         this.settings = settings;
+    }
+
+    void config(HyParViewConfig newConfig) {
+        config = newConfig;
     }
 
     void dataBytes(long bytes) {

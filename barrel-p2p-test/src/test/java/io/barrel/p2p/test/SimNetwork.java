@@ -150,6 +150,11 @@ final class SimNetwork {
         return now + node.monotonicAhead();
     }
 
+    /** Sets the parameters of the nodes that start from now on. */
+    void config(HyParViewConfig config) {
+        machines.config(config);
+    }
+
     /** Limits the heap for maps and reminders of the nodes that start from now on. */
     void dataBytes(long bytes) {
         machines.dataBytes(bytes);
