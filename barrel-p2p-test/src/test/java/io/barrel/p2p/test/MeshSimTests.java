@@ -153,6 +153,20 @@ class MeshSimTests implements SimProtocols.Listener {
         assertOneHop(cluster.partition(range(0, 3)).settle(ofSeconds(60)).heal().settle(ofSeconds(60)));
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void broadcastAmongTenTakesNineCopiesAndUnderTwoAnnouncements(long seed) {
+        SimCluster cluster = start(10, MESH, seed);
+        cluster.protocols().measure(false);
+
+        for (int i = 0; i < 400; i++) {
+            assertReachedOnce(publish(cluster, 0), cluster.settle(ofMillis(25)).up());
+        }
+
+        assertThat(cluster.protocols().messages(SimProtocols.Kind.PUSH)).isEqualTo(9 * 400);
+        assertThat(cluster.protocols().messages(SimProtocols.Kind.IHAVE)).isLessThan(2 * 400);
+    }
+
     /** From now on, what node 0 sends reaches node 1, does not reach node 2, and reaches each other node by chance. */
     private static void cutSomeLinksOfTheFirst(SimCluster cluster, long seed) {
         SplittableRandom random = new SplittableRandom(seed);

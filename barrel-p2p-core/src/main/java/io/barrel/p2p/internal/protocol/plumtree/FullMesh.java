@@ -3,13 +3,18 @@ package io.barrel.p2p.internal.protocol.plumtree;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Recognizes a cluster in which all members are neighbours of an origin. It then sends a broadcast to each itself, in
  * one hop, with a digest of their names. A node that knows the same members need not relay it.
+ *
+ * <p>The receivers form a ring in the order of their names. If only some have a broadcast, the successor of one of them
+ * lacks it, so an announcement to each successor finds the gap.
  */
 final class FullMesh {
 
@@ -19,6 +24,9 @@ final class FullMesh {
     private final Predicate<NodeId> capable;
     private long digest;
     private boolean complete;
+
+    /** The neighbours in the order of the ring, from this node on. */
+    private List<NodeId> ring = List.of();
 
     /** The sets are live views, whose changes are reported to {@link #invalidate}. */
     FullMesh(NodeId self, Set<NodeId> members, Set<NodeId> neighbours, Predicate<NodeId> capable) {
@@ -42,6 +50,11 @@ final class FullMesh {
         return other != 0 && other == digest();
     }
 
+    /** Whether a neighbour follows this node among the receivers of a broadcast that {@link #isCoveredBy covers} it. */
+    boolean isSuccessor(NodeId neighbour, NodeId origin) {
+        return ring.indexOf(neighbour) == (ring.get(0).equals(origin) ? 1 : 0);
+    }
+
     private long digest() {
         if (digest == 0) {
             Set<NodeId> known = new HashSet<>(members);
@@ -53,6 +66,10 @@ final class FullMesh {
             complete = members.size() > 1
                     && members.equals(neighbours)
                     && neighbours.stream().allMatch(capable);
+            ring = neighbours.stream()
+                    .sorted(Comparator.comparing((NodeId node) -> node.compareTo(self) < 0)
+                            .thenComparing(Comparator.naturalOrder()))
+                    .toList();
         }
         return digest;
     }

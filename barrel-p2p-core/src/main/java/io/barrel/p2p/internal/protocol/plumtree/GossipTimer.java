@@ -8,6 +8,9 @@ public sealed interface GossipTimer extends ProtocolTimer {
     /** Time to send the announcements that wait. */
     record Flush() implements GossipTimer {}
 
+    /** Time to send those that a {@link FullMesh} needs only after two failures. */
+    record FlushDeferred() implements GossipTimer {}
+
     /** Time to ask for a broadcast that was announced and did not arrive. */
     record Missing(MessageId id) implements GossipTimer {}
 

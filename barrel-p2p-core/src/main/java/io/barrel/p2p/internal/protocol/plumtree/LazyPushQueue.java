@@ -12,12 +12,14 @@ import java.util.Map;
 /** The lazy queue of Plumtree: batches the announcements to each peer, for a moment or until a message is full. */
 final class LazyPushQueue {
 
+    private final GossipTimer timer;
     private final long delayMillis;
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final Map<NodeId, Map<MessageId, Announcement>> queued = new LinkedHashMap<>();
     private long scheduledMillis = Long.MAX_VALUE;
 
-    LazyPushQueue(long delayMillis, Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+    LazyPushQueue(GossipTimer timer, long delayMillis, Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+        this.timer = timer;
         this.delayMillis = delayMillis;
         this.effects = effects;
     }
@@ -34,7 +36,7 @@ final class LazyPushQueue {
             send(peer, toPeer);
         } else if (maxDelayMillis < scheduledMillis) {
             scheduledMillis = maxDelayMillis;
-            effects.schedule(new GossipTimer.Flush(), maxDelayMillis);
+            effects.schedule(timer, maxDelayMillis);
         }
     }
 
@@ -50,7 +52,7 @@ final class LazyPushQueue {
         queued.remove(peer);
     }
 
-    /** The timer fired: sends everything. */
+    /** Sends everything. */
     void flush() {
         scheduledMillis = Long.MAX_VALUE;
         queued.forEach((peer, toPeer) -> {

@@ -40,6 +40,9 @@ public final class Plumtree {
     /** How long their announcements wait, in milliseconds: they are needed only if the origin or its link fails. */
     static final long MESH_ANNOUNCE_MILLIS = 250;
 
+    /** How long those to others than the successor wait: they are needed only if the ring is broken as well. */
+    static final long MESH_DEFER_MILLIS = 2_000;
+
     /** The broadcasts of the last so many milliseconds are announced again over a new edge or a replaced link. */
     static final long REANNOUNCE_MILLIS = 10_000;
 
@@ -63,6 +66,7 @@ public final class Plumtree {
     private final MessageCache cache;
     private final MissingMessages missing;
     private final LazyPushQueue announcements;
+    private final LazyPushQueue deferred;
     private final Map<NodeId, Long> memberSince = new HashMap<>();
     private final FullMesh mesh;
     private boolean sweeping;
@@ -99,7 +103,9 @@ public final class Plumtree {
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
         this.missing = new MissingMessages(config.cacheBytes(), effects);
-        this.announcements = new LazyPushQueue(config.announceDelay().toMillis(), effects);
+        this.announcements =
+                new LazyPushQueue(new GossipTimer.Flush(), config.announceDelay().toMillis(), effects);
+        this.deferred = new LazyPushQueue(new GossipTimer.FlushDeferred(), MESH_DEFER_MILLIS, effects);
     }
 
     /**
@@ -133,6 +139,9 @@ public final class Plumtree {
         tree.remove(peer);
         announcements.removePeer(peer);
         missing.removePeer(peer);
+        deferred.removePeer(peer);
+        // The ring of a mesh may have been broken at this peer.
+        deferred.flush();
     }
 
     /** The link to a neighbour was lost and dialled again: messages in flight may be lost. */
@@ -200,6 +209,7 @@ public final class Plumtree {
 
     private void onPush(NodeId from, Push push, long now) {
         announcements.drop(from, push.id());
+        deferred.drop(from, push.id());
         boolean mayPrune = push.mesh() == 0 && pruneArbiter.mayPrune(push.origin(), now);
         if (seen.contains(push.id())) {
             if (mayPrune && tree.contains(from)) {
@@ -251,7 +261,7 @@ public final class Plumtree {
                 continue;
             }
             if (covered && from != null) {
-                announcements.add(peer, new Announcement(push.id(), push.round()), MESH_ANNOUNCE_MILLIS);
+                forwardInMesh(push, from, peer);
             } else if ((covered || tree.isEager(peer)) && (urgent || !congested.test(peer))) {
                 effects.send(peer, push);
                 pushed = true;
@@ -266,8 +276,23 @@ public final class Plumtree {
         sweepLater();
     }
 
+    /** Makes sure that a peer gets a broadcast which its origin has sent to all. */
+    private void forwardInMesh(Push push, NodeId from, NodeId peer) {
+        boolean direct = from.equals(push.origin());
+        boolean successor = mesh.isSuccessor(peer, push.origin());
+        if (direct && !successor) {
+            deferred.add(peer, new Announcement(push.id(), push.round()));
+        } else if (!direct && successor && !congested.test(peer)) {
+            // The origin has missed this node. If it has missed the next ones too, each would wait for a graft in turn.
+            effects.send(peer, push);
+        } else {
+            announcements.add(peer, new Announcement(push.id(), push.round()), MESH_ANNOUNCE_MILLIS);
+        }
+    }
+
     private void onAnnouncement(NodeId from, Announcement announcement, long now) {
         announcements.drop(from, announcement.id());
+        deferred.drop(from, announcement.id());
         if (seen.contains(announcement.id())) {
             optimize(from, announcement, now);
         } else if (missing.onAnnounced(announcement, from)) {
@@ -321,6 +346,8 @@ public final class Plumtree {
     public void onTimer(GossipTimer timer, long now) {
         if (timer instanceof GossipTimer.Flush) {
             announcements.flush();
+        } else if (timer instanceof GossipTimer.FlushDeferred) {
+            deferred.flush();
         } else if (timer instanceof GossipTimer.Missing missingTimer) {
             graft(missingTimer.id());
         } else if (timer instanceof GossipTimer.Sweep) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import java.util.List;
@@ -22,8 +23,11 @@ class FullMeshTests {
 
     /** The same three nodes have the same digest, whichever publishes. */
     private static Push fromOriginToSelfAndB() {
-        long digest =
-                meshOf("origin", "b").publish("x").sent("b", Push.class).get(0).mesh();
+        return fromOriginAmong("origin", "b");
+    }
+
+    private static Push fromOriginAmong(String... others) {
+        long digest = meshOf(others).publish("x").sent("b", Push.class).get(0).mesh();
         return new Push(
                 PlumtreeFixture.id(0), "topic", node("origin"), 0, PlumtreeFixture.bytes("x"), Map.of(), digest);
     }
@@ -61,6 +65,46 @@ class FullMeshTests {
         assertThat(machine.advance(1).announced("b")).hasSize(1);
         assertThat(machine.receive("b", new Graft(List.of(push.id()))).receivers(Push.class))
                 .containsExactly("b");
+    }
+
+    private static PlumtreeFixture receivedFrom(String sender, String... others) {
+        return meshOf(others).receive(sender, fromOriginAmong(others));
+    }
+
+    @Test
+    void announcementsToOthersThanTheSuccessorAreDeferred() {
+        PlumtreeFixture machine = receivedFrom("origin", "origin", "b", "z", "t");
+
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
+                .containsExactly("t");
+        assertThat(machine.advance(Plumtree.MESH_DEFER_MILLIS).receivers(IHave.class))
+                .containsExactly("b", "z");
+    }
+
+    @Test
+    void lossOfANeighbourSendsTheDeferredAnnouncements() {
+        assertThat(receivedFrom("origin", "origin", "b", "c", "d").down("c").receivers(IHave.class))
+                .containsExactly("d");
+    }
+
+    @Test
+    void nodeThatTheOriginMissedSendsItToItsSuccessorAndAnnouncesItToTheOthers() {
+        PlumtreeFixture machine = receivedFrom("d", "origin", "b", "c", "d");
+
+        assertThat(machine.receivers(Push.class)).containsExactly("b");
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
+                .contains("c");
+    }
+
+    @Test
+    void congestedSuccessorGetsOnlyTheId() {
+        PlumtreeFixture machine = meshOf("origin", "b", "c");
+        machine.congested.add(node("b"));
+
+        assertThat(machine.receive("c", fromOriginAmong("origin", "b", "c")).sent())
+                .isEmpty();
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).announced("b"))
+                .hasSize(1);
     }
 
     @Test

@@ -85,9 +85,10 @@ class PlumtreeFuzzTests {
     }
 
     private static GossipTimer timer(FuzzedRandom random) {
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(4)) {
             case 0 -> new GossipTimer.Flush();
             case 1 -> new GossipTimer.Sweep();
+            case 2 -> new GossipTimer.FlushDeferred();
             default -> new GossipTimer.Missing(PlumtreeFixture.id(random.nextInt(40)));
         };
     }
