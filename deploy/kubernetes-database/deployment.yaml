@@ -35,6 +35,9 @@ spec:
             # The rows are stored under this name, so an existing cluster must keep the one that it has.
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
+            # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
+            # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
+            #   value: "24"
           # Sets BARREL_P2P_COOKIE.
           envFrom:
             - secretRef:

@@ -73,6 +73,9 @@ spec:
             # network partition, both sides then accept writes.
             - name: BARREL_P2P_HEALTH_ISOLATED
               value: up
+            # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
+            # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
+            #   value: "24"
           envFrom:
             - secretRef:
                 name: barrel-p2p-cookie
