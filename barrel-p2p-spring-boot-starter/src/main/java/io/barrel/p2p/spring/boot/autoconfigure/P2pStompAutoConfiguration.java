@@ -29,6 +29,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
@@ -115,6 +116,7 @@ public final class P2pStompAutoConfiguration {
         @ConditionalOnSwitch(value = ENABLED, byDefault = false)
         @ConditionalOnClass(name = "org.springframework.session.web.http.SessionRepositoryFilter")
         @ConditionalOnBean(name = "stompWebSocketHandlerMapping")
+        @ImportRuntimeHints(LogoutFilter.Hints.class)
         static class Logout {
 
             @Bean
@@ -125,7 +127,7 @@ public final class P2pStompAutoConfiguration {
             @Bean
             SmartInitializingSingleton p2pLogins(BeanFactory beans) {
                 return () -> LibraryType.SOCKET_MAPPING
-                        .get(beans.getBean("stompWebSocketHandlerMapping"), "getHandlerMap")
+                        .get(beans.getBean("stompWebSocketHandlerMapping"), "getUrlMap")
                         .forEach(endpoints -> Logins.intercept((Map<?, ?>) endpoints));
             }
         }

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
  * Closes STOMP sessions on whichever instance they are, with the WebSocket status 1008 (policy violation). Nothing
  * keeps their clients from connecting again, so revoke the login first. Thread-safe.
  *
- * <p>Local sessions are closed on the calling thread, which a client that does not read can block until the web
- * server's write timeout. The stages complete within 10 s after that, and never fail.
+ * <p>Local sessions end on the calling thread, and exchange no new messages after that. Their connections close in the
+ * background, so a client that does not read delays nobody. The stages complete within 10 s, and never fail.
  */
 public interface StompSessions {
 

@@ -7,14 +7,20 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import java.util.Optional;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.Order;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Closes the WebSockets of a session of Spring Session that a request has invalidated, as a servlet container does for
+ * Closes the WebSockets of a session of Spring Session when a request invalidates it, as a servlet container does for
  * its own sessions. Spring Session's JDBC repository publishes no event for that.
  */
 @Order(-106) // after Spring Session's filter; before the one that exposes the request, and Spring Security's
@@ -31,15 +37,9 @@ public final class LogoutFilter extends OncePerRequestFilter {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // the response does not wait for other instances
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        WatchedRequest watched = new WatchedRequest(request);
-        try {
-            chain.doFilter(watched, response);
-        } finally {
-            watched.invalidatedLogin().ifPresent(login -> bridge.ifAvailable(one -> one.closer.closeLogin(login)));
-        }
+        chain.doFilter(new WatchedRequest(request), response);
     }
 
     @Override
@@ -47,11 +47,42 @@ public final class LogoutFilter extends OncePerRequestFilter {
         return request.getAttribute(REPOSITORY) == null;
     }
 
-    /** Loads no session itself: one that the request has not asked for cannot be invalidated by it. */
-    private static final class WatchedRequest extends HttpServletRequestWrapper {
+    /** Spring Session wraps the request anew in each dispatch, which hides the earlier wrappers. */
+    @Override
+    protected boolean shouldNotFilterAsyncDispatch() {
+        return false;
+    }
 
-        private @Nullable HttpSession first;
-        private @Nullable String login;
+    @Override
+    protected boolean shouldNotFilterErrorDispatch() {
+        return false;
+    }
+
+    /** The Servlet API has no wrapper class for sessions. */
+    private HttpSession watch(HttpSession session) {
+        InvocationHandler calls = (proxy, method, arguments) -> switch (method.getName()) {
+            case "invalidate" -> invalidate(session);
+            case "equals" -> proxy == arguments[0];
+            default -> ReflectionUtils.invokeMethod(method, session, arguments);
+        };
+        return (HttpSession)
+                Proxy.newProxyInstance(HttpSession.class.getClassLoader(), new Class<?>[] {HttpSession.class}, calls);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the response does not wait for other instances
+    private @Nullable Void invalidate(HttpSession session) {
+        String login = Logins.of(session);
+        try {
+            session.invalidate();
+        } finally { // the browser loses its cookie even if the repository fails
+            bridge.ifAvailable(one -> one.closer.closeLogin(login));
+        }
+        return null;
+    }
+
+    private final class WatchedRequest extends HttpServletRequestWrapper {
+
+        private final Map<HttpSession, HttpSession> watched = new ConcurrentHashMap<>();
 
         WatchedRequest(HttpServletRequest request) {
             super(request);
@@ -65,11 +96,7 @@ public final class LogoutFilter extends OncePerRequestFilter {
         @Override
         public @Nullable HttpSession getSession(boolean create) {
             HttpSession session = super.getSession(create);
-            if (first == null && session != null) {
-                first = session;
-                login = Logins.of(session);
-            }
-            return session;
+            return session == null ? null : watched.computeIfAbsent(session, LogoutFilter.this::watch);
         }
 
         /** The session keeps its identity, so that a later logout also closes the sockets that are open now. */
@@ -81,9 +108,14 @@ public final class LogoutFilter extends OncePerRequestFilter {
             }
             return super.changeSessionId();
         }
+    }
 
-        Optional<String> invalidatedLogin() {
-            return Optional.ofNullable(login).filter(known -> super.getSession(false) != first);
+    /** Lets a native image create the proxy of a session. */
+    public static final class Hints implements RuntimeHintsRegistrar {
+
+        @Override
+        public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+            hints.proxies().registerJdkProxy(HttpSession.class);
         }
     }
 }

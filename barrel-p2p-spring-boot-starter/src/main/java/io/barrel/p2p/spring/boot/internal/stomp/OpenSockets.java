@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketHandler;
+import org.springframework.web.socket.WebSocketMessage;
 import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 import org.springframework.web.socket.config.annotation.WebSocketTransportRegistration;
@@ -22,8 +29,27 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
     /** The attribute that identifies the HTTP session of the handshake. */
     static final String LOGIN = "io.barrel.p2p.login";
 
-    private final Map<String, WebSocketSession> byId = new ConcurrentHashMap<>();
+    /** The attribute of a connection whose session has been ended, and that only waits to be closed. */
+    private static final String ENDED = "io.barrel.p2p.ended";
+
+    /** More stalled clients than this delay the closing of other connections, but not the end of their sessions. */
+    private static final int CLOSING_THREADS = 16;
+
+    private static final Logger log = LoggerFactory.getLogger(StompBridge.LOGGER);
+
+    private final Map<String, Connection> byId = new ConcurrentHashMap<>();
+    private final Executor closing = closingThreads();
     private volatile boolean attached;
+
+    /** Its queue holds each connection at most once. It needs no shutdown, because idle threads end. */
+    private static Executor closingThreads() {
+        CustomizableThreadFactory threads = new CustomizableThreadFactory("barrel-p2p-stomp-close-");
+        threads.setDaemon(true);
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                CLOSING_THREADS, CLOSING_THREADS, 1, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
 
     @Override
     public void configureWebSocketTransport(WebSocketTransportRegistration transport) {
@@ -35,20 +61,40 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         return attached;
     }
 
-    /** Returns how many it has closed. */
+    /**
+     * Ends the selected sessions, and returns their number. Their connections close in the background, because that
+     * blocks while a client does not read.
+     */
     int close(Predicate<WebSocketSession> selected) {
         int closed = 0;
-        for (WebSocketSession socket : List.copyOf(byId.values())) {
-            if (selected.test(socket) && byId.remove(socket.getId(), socket)) {
+        for (Connection each : List.copyOf(byId.values())) {
+            if (selected.test(each.socket) && byId.remove(each.socket.getId(), each)) {
                 closed++;
-                try {
-                    socket.close(CloseStatus.POLICY_VIOLATION);
-                } catch (IOException e) {
-                    LoggerFactory.getLogger(StompBridge.LOGGER).debug("The connection was already broken", e);
-                }
+                each.endSession();
+                closing.execute(each::close);
             }
         }
         return closed;
+    }
+
+    private record Connection(WebSocketSession socket, WebSocketHandler handler) {
+
+        void endSession() {
+            socket.getAttributes().put(ENDED, true);
+            try {
+                handler.afterConnectionClosed(socket, CloseStatus.POLICY_VIOLATION);
+            } catch (Exception e) {
+                log.warn("A WebSocket handler failed at the end of a session", e);
+            }
+        }
+
+        void close() {
+            try {
+                socket.close(CloseStatus.POLICY_VIOLATION);
+            } catch (IOException | IllegalStateException e) {
+                log.debug("The connection was already broken", e);
+            }
+        }
     }
 
     private final class Tracker extends WebSocketHandlerDecorator {
@@ -60,15 +106,24 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         @Override
         public void afterConnectionEstablished(WebSocketSession socket) throws Exception {
             if (socket.isOpen()) { // another decorator may have closed it
-                byId.put(socket.getId(), socket);
+                byId.put(socket.getId(), new Connection(socket, getDelegate()));
             }
             super.afterConnectionEstablished(socket);
         }
 
         @Override
+        public void handleMessage(WebSocketSession socket, WebSocketMessage<?> message) throws Exception {
+            if (!socket.getAttributes().containsKey(ENDED)) {
+                super.handleMessage(socket, message);
+            }
+        }
+
+        @Override
         public void afterConnectionClosed(WebSocketSession socket, CloseStatus status) throws Exception {
-            byId.remove(socket.getId());
-            super.afterConnectionClosed(socket, status);
+            if (!socket.getAttributes().containsKey(ENDED)) {
+                byId.remove(socket.getId());
+                super.afterConnectionClosed(socket, status);
+            }
         }
     }
 }

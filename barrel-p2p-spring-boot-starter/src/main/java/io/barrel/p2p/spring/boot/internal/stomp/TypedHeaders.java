@@ -20,7 +20,8 @@ final class TypedHeaders {
 
     private static final Pattern OF_SPRING =
             Pattern.compile("(simp|stomp)\\p{Lu}.*|id|timestamp|contentType|nativeHeaders"
-                    + "|conversionHint|lookupDestination|replyChannel|errorChannel|org\\.springframework\\..*");
+                    + "|conversionHint|lookupDestination|replyChannel|errorChannel|org\\.springframework\\..*"
+                    + "|DestinationVariableMethodArgumentResolver\\.templateVariables");
 
     private static final Set<Class<?>> SIMPLE = Set.of(String.class, Character.class, Boolean.class);
 

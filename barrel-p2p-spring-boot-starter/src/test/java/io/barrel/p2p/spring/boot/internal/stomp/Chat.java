@@ -54,7 +54,7 @@ class Chat implements WebSocketMessageBrokerConfigurer {
     @Override
     public void registerStompEndpoints(StompEndpointRegistry endpoints) {
         endpoints.addEndpoint("/sockjs").withSockJS();
-        endpoints.addEndpoint("/socket").setHandshakeHandler(new DefaultHandshakeHandler() {
+        endpoints.addEndpoint("/socket", "/").setHandshakeHandler(new DefaultHandshakeHandler() {
             @Override
             protected Principal determineUser(
                     ServerHttpRequest request, WebSocketHandler handler, Map<String, Object> attributes) {

@@ -9,7 +9,11 @@ import io.barrel.p2p.spring.boot.stomp.StompSessions;
 import io.barrel.p2p.spring.boot.stomp.StompSessions.Outcome;
 import io.barrel.p2p.spring.boot.stomp.UserOffline;
 import io.barrel.p2p.spring.boot.stomp.UserOnline;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -21,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +34,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.config.ChannelRegistration;
@@ -41,11 +49,13 @@ import org.springframework.messaging.simp.stomp.StompHeaderAccessor;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.messaging.support.ChannelInterceptor;
 import org.springframework.messaging.support.MessageBuilder;
-import org.springframework.session.MapSession;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+import org.springframework.web.servlet.view.InternalResourceView;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
@@ -67,10 +77,19 @@ class LivePagesTests {
     static class Site implements WebSocketMessageBrokerConfigurer {
 
         final List<Object> presence = new CopyOnWriteArrayList<>();
+        final CompletableFuture<Runnable> later = new CompletableFuture<>();
+        private final ObjectProvider<SimpMessagingTemplate> template;
+
+        Site(ObjectProvider<SimpMessagingTemplate> template) {
+            this.template = template;
+        }
 
         @Bean
-        SessionRepositoryFilter<MapSession> springSession() {
-            return new SessionRepositoryFilter<>(SESSIONS);
+        FilterRegistrationBean<?> springSession() {
+            FilterRegistrationBean<?> filter = new FilterRegistrationBean<>(new SessionRepositoryFilter<>(SESSIONS));
+            filter.setOrder(SessionRepositoryFilter.DEFAULT_ORDER);
+            filter.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC); // as in Spring Boot
+            return filter;
         }
 
         @EventListener({UserOnline.class, UserOffline.class})
@@ -90,6 +109,28 @@ class LivePagesTests {
         @GetMapping("/logout")
         void logout(HttpServletRequest request) {
             request.getSession().invalidate();
+        }
+
+        /** Invalidates the session when the test runs the task. */
+        @GetMapping("/logout-later")
+        SseEmitter logoutLater(HttpSession session) throws IOException {
+            SseEmitter response = new SseEmitter(0L);
+            response.send("begun");
+            later.complete(() -> {
+                session.invalidate();
+                response.complete();
+            });
+            return response;
+        }
+
+        @GetMapping("/logout-in-dispatch")
+        CompletableFuture<ModelAndView> logoutInDispatch() {
+            return CompletableFuture.completedFuture(new ModelAndView(new InternalResourceView("/logout")));
+        }
+
+        @MessageMapping("/room/{id}")
+        void room(String text, SimpMessageHeaderAccessor headers) {
+            template.getObject().convertAndSend("/topic/room", (Object) text, headers.getMessageHeaders());
         }
 
         @Override
@@ -148,7 +189,7 @@ class LivePagesTests {
         }
     }
 
-    /** Returns the cookie of the response. */
+    /** Returns the cookie that a browser has afterwards. */
     private static String get(NodeApplication application, String path, String cookie) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(application.uri(path))
                 .header("Cookie", cookie)
@@ -157,7 +198,7 @@ class LivePagesTests {
                 .send(request, BodyHandlers.discarding())
                 .headers()
                 .firstValue("Set-Cookie")
-                .orElseThrow()
+                .orElse(cookie)
                 .split(";", -1)[0];
     }
 
@@ -248,6 +289,7 @@ class LivePagesTests {
         Tab beforeNewId = keep(new Tab(second, "/socket?ada", before));
         String login = get(first, "/login", before);
         Tab here = keep(new Tab(first, "/socket?ada", login));
+        Tab atRoot = keep(new Tab(second, "/?ada", login));
         Tab sockJs = keep(new Tab(second, "/sockjs/1/a/websocket", login));
         Tab otherLogin = keep(new Tab(second, "/socket?ada", get(second, "/login", "none=none")));
         otherLogin.send("CONNECT\naccept-version:1.2", "");
@@ -257,11 +299,32 @@ class LivePagesTests {
 
         get(first, "/logout", login);
 
-        assertClosed(beforeNewId, here);
+        assertClosed(beforeNewId, here, atRoot);
         assertThat(sockJs.closed).succeedsWithin(LONG_AWAIT_TIMEOUT);
         assertThat(first.context.getBean(StompSessions.class).closeUser("ada"))
                 .succeedsWithin(LONG_AWAIT_TIMEOUT)
                 .isEqualTo(new Outcome(1, Set.of()));
+    }
+
+    @Test
+    void asynchronousLogoutClosesItsSockets() throws Exception {
+        String ofAda = get(first, "/login", "none=none");
+        String ofBen = get(first, "/login", "none=none");
+        Tab ada = keep(new Tab(second, "/socket?ada", ofAda));
+        Tab ben = keep(new Tab(second, "/socket?ben", ofBen));
+        ada.send("CONNECT\naccept-version:1.2", "");
+        ben.send("CONNECT\naccept-version:1.2", "");
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(first).size() == 2);
+
+        get(first, "/logout-in-dispatch", ofAda);
+        assertClosed(ada);
+
+        URLConnection request = first.uri("/logout-later").toURL().openConnection();
+        request.setRequestProperty("Cookie", ofBen);
+        keep(request.getInputStream());
+        assertThat(ben.closed).isNotDone();
+        first.context.getBean(Site.class).later.join().run();
+        assertClosed(ben);
     }
 
     @Test
@@ -283,6 +346,8 @@ class LivePagesTests {
 
         assertThat(staff.untilEnd()).containsExactly("only", "due");
         assertThat(visitor.untilEnd()).containsExactly("due");
+        keep(Tab.open(first, "ben")).send("SEND\ndestination:/room/7", "with Spring's headers");
+        assertThat(visitor.next()).isEqualTo("with Spring's headers");
         assertThat(first.json("/p2p/problems").toString())
                 .containsOnlyOnce("stomp-header:")
                 .contains("stomp-header:due", "java.time.Instant");

@@ -84,7 +84,7 @@ final class Tab extends TextWebSocketHandler implements AutoCloseable {
         return received;
     }
 
-    private String next() throws InterruptedException {
+    String next() throws InterruptedException {
         return Objects.requireNonNull(
                 bodies.poll(LONG_AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no message arrived");
     }
