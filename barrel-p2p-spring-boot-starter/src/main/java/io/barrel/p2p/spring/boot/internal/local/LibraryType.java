@@ -40,6 +40,7 @@ public enum LibraryType {
     GRAPHQL_SCHEMA("graphql.schema.GraphQLSchema"),
 
     SECURITY_CHAIN("org.springframework.security.web.SecurityFilterChain"),
+    REACTIVE_CHAIN("org.springframework.security.web.server.MatcherSecurityWebFilterChain"),
     LOGIN_FILTER("org.springframework.security.web.authentication.AbstractAuthenticationProcessingFilter"),
     CONTEXT_FILTER("org.springframework.security.web.context.SecurityContextHolderFilter"),
     DEFAULT_CONTEXTS("org.springframework.security.web.context.DelegatingSecurityContextRepository"),
@@ -58,6 +59,20 @@ public enum LibraryType {
             "org.springframework.security.oauth2.client.registration.InMemoryReactiveClientRegistrationRepository"),
     REGISTRATION("org.springframework.security.oauth2.client.registration.ClientRegistration"),
     GRANT_TYPE("org.springframework.security.oauth2.core.AuthorizationGrantType"),
+
+    OIDC_FILTER(
+            "org.springframework.security.config.annotation.web.configurers.oauth2.client.OidcBackChannelLogoutFilter"),
+    OIDC_HANDLERS(
+            "org.springframework.security.config.annotation.web.configurers.oauth2.client.OidcLogoutConfigurer$BackChannelLogoutConfigurer$EitherLogoutHandler"),
+    OIDC_HANDLER(
+            "org.springframework.security.config.annotation.web.configurers.oauth2.client.OidcBackChannelLogoutHandler"),
+    OIDC_SESSIONS("org.springframework.security.oauth2.client.oidc.session.InMemoryOidcSessionRegistry"),
+    REACTIVE_OIDC_FILTER("org.springframework.security.config.web.server.OidcBackChannelLogoutWebFilter"),
+    REACTIVE_OIDC_HANDLERS(
+            "org.springframework.security.config.web.server.ServerHttpSecurity$OidcLogoutSpec$BackChannelLogoutConfigurer$EitherLogoutHandler"),
+    REACTIVE_OIDC_HANDLER("org.springframework.security.config.web.server.OidcBackChannelServerLogoutHandler"),
+    REACTIVE_OIDC_SESSIONS(
+            "org.springframework.security.oauth2.client.oidc.server.session.InMemoryReactiveOidcSessionRegistry"),
 
     SHEDLOCK("net.javacrumbs.shedlock.spring.aop.LockConfigurationExtractorConfiguration"),
     QUARTZ_FACTORY_BEAN("org.springframework.scheduling.quartz.SchedulerFactoryBean"),

@@ -45,6 +45,7 @@ public final class LocalState implements SmartInitializingSingleton {
                 web::socketHandlers,
                 web::graphQlSubscriptions,
                 web::sessionRegistry,
+                web::oidcLogout,
                 web::authorizedClients,
                 work::scheduledMethods,
                 work::quartz,

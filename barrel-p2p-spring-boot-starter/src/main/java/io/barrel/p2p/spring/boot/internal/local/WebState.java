@@ -9,8 +9,17 @@ import static io.barrel.p2p.spring.boot.internal.local.LibraryType.GRAPHQL_SCHEM
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.GRAPHQL_SOCKET;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.GRAPHQL_SOURCE;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.LOGIN_FILTER;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.OIDC_FILTER;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.OIDC_HANDLER;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.OIDC_HANDLERS;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.OIDC_SESSIONS;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_CHAIN;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_CLIENTS;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_MAPPING;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_OIDC_FILTER;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_OIDC_HANDLER;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_OIDC_HANDLERS;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_OIDC_SESSIONS;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_REGISTRATIONS;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_SESSION_CLIENTS;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.REACTIVE_SESSION_REGISTRY;
@@ -39,6 +48,9 @@ final class WebState {
     private static final String FAN_OUT =
             "Publish each event with P2pTemplate, and pass it on to the local clients in a @P2pListener method, as in the manual's recipe for server-sent events.";
 
+    private static final String SERIALIZABLE =
+            "Spring Session needs all session attributes and session-scoped beans to be Serializable.";
+
     private final Singletons beans;
 
     WebState(Singletons beans) {
@@ -52,7 +64,9 @@ final class WebState {
                 "http-sessions",
                 "HTTP sessions are local, so a request that reaches another instance loses its login and session data.",
                 "Use Spring Session: add spring-boot-starter-session-jdbc, or spring-boot-starter-session-data-redis with"
-                        + " WebFlux. Sticky sessions also work, until their instance stops. With Spring Session, a logout closes only the WebSockets of the STOMP bridge, and an expired session closes none.");
+                        + " WebFlux. " + SERIALIZABLE + " Sticky sessions also work, until their instance stops."
+                        + " With Spring Session, a logout closes only the WebSockets of the STOMP bridge, and an"
+                        + " expired session closes none.");
     }
 
     private boolean hasWebSession() {
@@ -87,9 +101,11 @@ final class WebState {
     Stream<Problem> socketHandlers() {
         Stream<Object> servlet = Stream.ofNullable(
                         beans.named(SOCKET_MAPPING.className).get("webSocketHandlerMapping"))
-                .flatMap(mapping -> handlers(SOCKET_MAPPING, mapping));
+                .flatMap(mapping -> SOCKET_MAPPING.get(mapping, "getUrlMap")) // its handler map lacks "/" and "/*"
+                .flatMap(WebState::handlers);
         Stream<Object> reactive = beans.of(REACTIVE_MAPPING)
-                .flatMap(mapping -> handlers(REACTIVE_MAPPING, mapping))
+                .flatMap(mapping -> REACTIVE_MAPPING.get(mapping, "getHandlerMap"))
+                .flatMap(WebState::handlers)
                 .filter(handler -> REACTIVE_SOCKET.isInstance(handler) && !GRAPHQL_SOCKET.isInstance(handler));
         return adviceIf(
                 Stream.concat(servlet, reactive).findAny().isPresent(),
@@ -98,8 +114,8 @@ final class WebState {
                 FAN_OUT);
     }
 
-    private static Stream<Object> handlers(LibraryType type, Object mapping) {
-        return type.get(mapping, "getHandlerMap").flatMap(byPath -> ((Map<?, ?>) byPath).values().stream());
+    private static Stream<Object> handlers(Object byPath) {
+        return LibraryType.elements(((Map<?, ?>) byPath).values());
     }
 
     Stream<Problem> graphQlSubscriptions() {
@@ -123,7 +139,29 @@ final class WebState {
                 "session-registry",
                 "Spring Security's session registry is local, so maximumSessions and the expiry of a user's sessions miss"
                         + " those on other instances.",
-                "Define a SpringSessionBackedSessionRegistry bean, or its reactive variant.");
+                "Define a SpringSessionBackedSessionRegistry bean, or its reactive variant. " + SERIALIZABLE);
+    }
+
+    /** The default registry is not a bean, and does no harm unless the back channel reads it. */
+    Stream<Problem> oidcLogout() {
+        Stream<Object> servlet = beans.of(SECURITY_CHAIN)
+                .flatMap(WebState::filters)
+                .flatMap(filter -> OIDC_FILTER.field(filter, "logoutHandler"))
+                .flatMap(either -> OIDC_HANDLERS.field(either, "left"))
+                .flatMap(handler -> OIDC_HANDLER.field(handler, "sessionRegistry"));
+        Stream<Object> reactive = beans.of(REACTIVE_CHAIN)
+                .flatMap(chain -> REACTIVE_CHAIN.field(chain, "filters"))
+                .flatMap(LibraryType::elements)
+                .flatMap(filter -> REACTIVE_OIDC_FILTER.field(filter, "logoutHandler"))
+                .flatMap(either -> REACTIVE_OIDC_HANDLERS.field(either, "left"))
+                .flatMap(handler -> REACTIVE_OIDC_HANDLER.field(handler, "sessionRegistry"));
+        return adviceIf(
+                servlet.anyMatch(OIDC_SESSIONS::isInstance) || reactive.anyMatch(REACTIVE_OIDC_SESSIONS::isInstance),
+                "oidc-logout",
+                "Spring Security's OIDC session registry is local, so a back-channel logout that reaches another"
+                        + " instance leaves the user logged in, even with Spring Session or sticky sessions.",
+                "Implement an OidcSessionRegistry bean, or its reactive variant, that keeps its entries in your"
+                        + " database. The manual's pitfalls say what else it needs.");
     }
 
     /** Spring Boot defines the service in memory even if the clients are kept in the session. */
@@ -135,7 +173,8 @@ final class WebState {
                 "authorized-clients",
                 "OAuth 2.0 authorized clients are local, so other instances lack a user's access and refresh tokens.",
                 "Define an HttpSessionOAuth2AuthorizedClientRepository bean, or a"
-                        + " WebSessionServerOAuth2AuthorizedClientRepository with WebFlux, and use Spring Session.");
+                        + " WebSessionServerOAuth2AuthorizedClientRepository with WebFlux, and use Spring Session. "
+                        + SERIALIZABLE);
     }
 
     /** With other grants, such as client credentials, each instance gets its own token. */

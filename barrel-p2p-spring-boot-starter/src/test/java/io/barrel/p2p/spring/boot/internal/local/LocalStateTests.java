@@ -156,7 +156,7 @@ class LocalStateTests {
     void plainWebSocketHandlerIsReportedButNoOtherMapping() {
         Supplier<WebSocketHandlerMapping> sockets = () -> {
             WebSocketHandlerMapping mapping = new WebSocketHandlerMapping();
-            mapping.setUrlMap(Map.of("/raw", new WebSocketHttpRequestHandler(new TextWebSocketHandler())));
+            mapping.setUrlMap(Map.of("/", new WebSocketHttpRequestHandler(new TextWebSocketHandler())));
             return mapping;
         };
         WebSocketHandler reactive = session -> session.close();
