@@ -66,6 +66,42 @@ class ServerSentEventsRecipeTests {
         return response.body().filter(line -> line.startsWith("data:")).iterator();
     }
 
+    /** Publishes more than the buffers and the queue of a browser hold. */
+    private static void stall(Socket stalled, NodeApplication application, Iterator<String> reading)
+            throws IOException {
+        stalled.setReceiveBufferSize(4_096);
+        stalled.connect(
+                new InetSocketAddress("localhost", application.uri("/").getPort()));
+        stalled.getOutputStream()
+                .write("GET /news HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> stalled.getInputStream().available() > 0);
+
+        for (int i = 0; i < 1_500; i++) {
+            String text = i + "x".repeat(20_000);
+            application.context.getBean(P2pTemplate.class).publish("news", text);
+            assertThat(reading.next()).isEqualTo("data:" + text);
+        }
+    }
+
+    @Test
+    void writeTimeoutLetsTheShutdownCompleteBesideAStalledBrowser(CapturedOutput output) throws Exception {
+        try (URLClassLoader loader = compile();
+                Socket stalled = new Socket();
+                NodeApplication application = NodeApplication.start(
+                        WebApplicationType.SERVLET,
+                        List.of(loader.loadClass("News")),
+                        directory.resolve("data"),
+                        "server.tomcat.connection-timeout=10s",
+                        "server.tomcat.keep-alive-timeout=60s")) {
+            stall(stalled, application, browse(application));
+
+            application.context.close();
+
+            assertThat(output).contains("Graceful shutdown complete");
+        }
+    }
+
     @Test
     void stalledBrowserDelaysNobodyAndAnOpenOneDelaysNoStop(CapturedOutput output) throws Exception {
         try (URLClassLoader loader = compile();
@@ -78,19 +114,7 @@ class ServerSentEventsRecipeTests {
             P2pTemplate cluster = application.context.getBean(P2pTemplate.class);
             Iterator<String> reading = browse(application);
             try (Socket stalled = new Socket()) {
-                stalled.setReceiveBufferSize(4_096);
-                stalled.connect(
-                        new InetSocketAddress("localhost", application.uri("/").getPort()));
-                stalled.getOutputStream()
-                        .write("GET /news HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                await().atMost(LONG_AWAIT_TIMEOUT)
-                        .until(() -> stalled.getInputStream().available() > 0);
-
-                for (int i = 0; i < 1_500; i++) {
-                    String text = i + "x".repeat(20_000);
-                    cluster.publish("news", text);
-                    assertThat(reading.next()).isEqualTo("data:" + text);
-                }
+                stall(stalled, application, reading);
                 Iterator<String> later = browse(application);
                 cluster.publish("news", "last");
                 assertThat(List.of(reading.next(), later.next())).containsOnly("data:last");
