@@ -10,10 +10,9 @@ import io.barrel.p2p.spring.boot.stomp.StompSessions.Outcome;
 import io.barrel.p2p.spring.boot.stomp.UserOffline;
 import io.barrel.p2p.spring.boot.stomp.UserOnline;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
-import java.io.IOException;
-import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -38,6 +37,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageChannel;
 import org.springframework.messaging.handler.annotation.MessageMapping;
@@ -52,10 +52,9 @@ import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.ModelAndView;
-import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
-import org.springframework.web.servlet.view.InternalResourceView;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
@@ -77,7 +76,6 @@ class LivePagesTests {
     static class Site implements WebSocketMessageBrokerConfigurer {
 
         final List<Object> presence = new CopyOnWriteArrayList<>();
-        final CompletableFuture<Runnable> later = new CompletableFuture<>();
         private final ObjectProvider<SimpMessagingTemplate> template;
 
         Site(ObjectProvider<SimpMessagingTemplate> template) {
@@ -111,21 +109,27 @@ class LivePagesTests {
             request.getSession().invalidate();
         }
 
-        /** Invalidates the session when the test runs the task. */
-        @GetMapping("/logout-later")
-        SseEmitter logoutLater(HttpSession session) throws IOException {
-            SseEmitter response = new SseEmitter(0L);
-            response.send("begun");
-            later.complete(() -> {
-                session.invalidate();
-                response.complete();
+        /** Tells an asynchronous request that the other filters have returned. */
+        @Bean
+        FilterRegistrationBean<Filter> outermost() {
+            FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>((request, response, chain) -> {
+                CompletableFuture<String> returned = new CompletableFuture<>();
+                request.setAttribute("returned", returned);
+                chain.doFilter(request, response);
+                returned.complete("");
             });
-            return response;
+            filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+            return filter;
+        }
+
+        @GetMapping("/logout-later")
+        CompletableFuture<?> logoutLater(HttpSession session, @RequestAttribute CompletableFuture<?> returned) {
+            return returned.thenRun(session::invalidate);
         }
 
         @GetMapping("/logout-in-dispatch")
         CompletableFuture<ModelAndView> logoutInDispatch() {
-            return CompletableFuture.completedFuture(new ModelAndView(new InternalResourceView("/logout")));
+            return CompletableFuture.completedFuture(new ModelAndView((model, request, response) -> logout(request)));
         }
 
         @MessageMapping("/room/{id}")
@@ -308,23 +312,16 @@ class LivePagesTests {
 
     @Test
     void asynchronousLogoutClosesItsSockets() throws Exception {
-        String ofAda = get(first, "/login", "none=none");
-        String ofBen = get(first, "/login", "none=none");
-        Tab ada = keep(new Tab(second, "/socket?ada", ofAda));
-        Tab ben = keep(new Tab(second, "/socket?ben", ofBen));
-        ada.send("CONNECT\naccept-version:1.2", "");
-        ben.send("CONNECT\naccept-version:1.2", "");
-        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(first).size() == 2);
+        for (String path : List.of("/logout-later", "/logout-in-dispatch")) {
+            String login = get(first, "/login", "none=none");
+            Tab tab = keep(new Tab(second, "/socket?" + path, login));
+            tab.send("CONNECT\naccept-version:1.2", "");
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(first).contains(new UserOnline(path)));
 
-        get(first, "/logout-in-dispatch", ofAda);
-        assertClosed(ada);
+            get(first, path, login);
 
-        URLConnection request = first.uri("/logout-later").toURL().openConnection();
-        request.setRequestProperty("Cookie", ofBen);
-        keep(request.getInputStream());
-        assertThat(ben.closed).isNotDone();
-        first.context.getBean(Site.class).later.join().run();
-        assertClosed(ben);
+            assertClosed(tab);
+        }
     }
 
     @Test
