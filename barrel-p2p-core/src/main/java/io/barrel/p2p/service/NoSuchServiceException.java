@@ -9,8 +9,9 @@ public final class NoSuchServiceException extends RuntimeException {
 
     /** An exception without a further reason. */
     public NoSuchServiceException(String service) {
-        super("No member that is alive offers " + service + ": register it on one of them (in Spring, with"
-                + " @P2pService on the class of a bean, such as a @Component), or wait for its ServiceRegistered event");
+        super(
+                "No member that is alive offers " + service + ": register it on one of them (in Spring, with"
+                        + " @P2pService on the class of a bean, such as a @Component), or wait for its ServiceRegistered event");
     }
 
     /** With the reason why this node knows no member that offers it. */

@@ -103,8 +103,8 @@ public final class Plumtree {
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
         this.missing = new MissingMessages(config.cacheBytes(), effects);
-        this.announcements =
-                new LazyPushQueue(new GossipTimer.Flush(), config.announceDelay().toMillis(), effects);
+        this.announcements = new LazyPushQueue(
+                new GossipTimer.Flush(), config.announceDelay().toMillis(), effects);
         this.deferred = new LazyPushQueue(new GossipTimer.FlushDeferred(), MESH_DEFER_MILLIS, effects);
     }
 

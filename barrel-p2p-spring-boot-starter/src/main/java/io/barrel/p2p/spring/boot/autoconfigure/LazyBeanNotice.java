@@ -22,8 +22,9 @@ record LazyBeanNotice(ConfigurableListableBeanFactory beans) implements SmartIni
 
     @Override
     public void afterSingletonsInstantiated() {
-        List<String> unknown =
-                Stream.of(beans.getBeanDefinitionNames()).filter(this::hidesItsClass).toList();
+        List<String> unknown = Stream.of(beans.getBeanDefinitionNames())
+                .filter(this::hidesItsClass)
+                .toList();
         if (!unknown.isEmpty()) {
             logger.info(
                     "The classes of the lazy beans {} are unknown, so any jobs, listeners, handlers or services in them"

@@ -144,7 +144,9 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         Object source = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
                 .get(P2pService.class)
                 .getSource();
-        if (source instanceof Class<?> above && Modifier.isAbstract(above.getModifiers()) && !Proxy.isProxyClass(type)) {
+        if (source instanceof Class<?> above
+                && Modifier.isAbstract(above.getModifiers())
+                && !Proxy.isProxyClass(type)) {
             IgnoredConfiguration.report(
                     beans,
                     bean,

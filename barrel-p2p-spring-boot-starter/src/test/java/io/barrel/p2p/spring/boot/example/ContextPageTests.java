@@ -86,7 +86,8 @@ class ContextPageTests {
                 directory.resolve("here"),
                 "barrel.p2p.contact-nodes=" + there.contact());
         await().atMost(AWAIT_TIMEOUT)
-                .untilAsserted(() -> assertThat(here.node().services().services()).contains("orders", "guarded"));
+                .untilAsserted(
+                        () -> assertThat(here.node().services().services()).contains("orders", "guarded"));
     }
 
     @AfterAll

@@ -70,12 +70,10 @@ class ServerSentEventsRecipeTests {
     private static void stall(Socket stalled, NodeApplication application, Iterator<String> reading)
             throws IOException {
         stalled.setReceiveBufferSize(4_096);
-        stalled.connect(
-                new InetSocketAddress("localhost", application.uri("/").getPort()));
+        stalled.connect(new InetSocketAddress("localhost", application.uri("/").getPort()));
         stalled.getOutputStream()
                 .write("GET /news HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        await().atMost(LONG_AWAIT_TIMEOUT)
-                .until(() -> stalled.getInputStream().available() > 0);
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> stalled.getInputStream().available() > 0);
 
         for (int i = 0; i < 1_500; i++) {
             String text = i + "x".repeat(20_000);
