@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -42,6 +43,7 @@ record LazyBeanNotice(ConfigurableListableBeanFactory beans) implements SmartIni
         Method factory = definition.getResolvedFactoryMethod();
         return factory != null
                 && definition.isSingleton()
+                && !BeanUtils.isSimpleProperty(factory.getReturnType())
                 && LIBRARIES.stream().noneMatch(factory.getDeclaringClass().getName()::startsWith)
                 && (factory.getReturnType() == Object.class
                         || Modifier.isAbstract(factory.getReturnType().getModifiers()));

@@ -7,14 +7,13 @@ import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedGossip;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedMessaging;
 import io.barrel.p2p.spring.boot.internal.messaging.ObservedServiceRegistry;
-import io.barrel.p2p.spring.boot.schedule.P2pTaskObservationConvention;
-import io.barrel.p2p.spring.boot.schedule.TaskObservations;
+import io.barrel.p2p.spring.boot.schedule.TaskObservationConfiguration;
 import io.micrometer.observation.ObservationRegistry;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** Auto-configuration that observes broadcasts, messages, services, jobs and reminders, if there is a registry. */
 @AutoConfiguration(
@@ -22,6 +21,7 @@ import org.springframework.context.annotation.Bean;
         afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
 @ConditionalOnSwitch("barrel.p2p.enabled")
 @ConditionalOnSingleCandidate(ObservationRegistry.class)
+@Import(TaskObservationConfiguration.class)
 public final class P2pObservationAutoConfiguration {
 
     @Bean(destroyMethod = "")
@@ -40,12 +40,5 @@ public final class P2pObservationAutoConfiguration {
     @ConditionalOnMissingBean
     ServiceRegistry p2pServiceRegistry(BarrelP2p node, ObservationRegistry registry) {
         return new ObservedServiceRegistry(node.services(), registry, node.problems());
-    }
-
-    @Bean
-    @ConditionalOnMissingBean
-    TaskObservations p2pTaskObservations(
-            BarrelP2p node, ObservationRegistry registry, ObjectProvider<P2pTaskObservationConvention> convention) {
-        return new TaskObservations(node, registry, convention.getIfAvailable());
     }
 }

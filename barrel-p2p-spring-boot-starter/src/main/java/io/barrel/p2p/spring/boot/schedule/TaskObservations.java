@@ -12,8 +12,8 @@ import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
-/** Makes each run of a node's jobs and reminders an observation, from before the node starts. Not API. */
-public final class TaskObservations implements SmartInitializingSingleton {
+/** Makes each run of a node's jobs and reminders an observation, from before the node starts. */
+final class TaskObservations implements SmartInitializingSingleton {
 
     private static final P2pTaskObservationConvention DEFAULT = new DefaultP2pTaskObservationConvention();
 
@@ -22,8 +22,7 @@ public final class TaskObservations implements SmartInitializingSingleton {
     private final @Nullable P2pTaskObservationConvention convention;
 
     /** Observes with the application's convention, or with the default if that is null. */
-    public TaskObservations(
-            BarrelP2p node, ObservationRegistry registry, @Nullable P2pTaskObservationConvention convention) {
+    TaskObservations(BarrelP2p node, ObservationRegistry registry, @Nullable P2pTaskObservationConvention convention) {
         this.node = node;
         this.registry = registry;
         this.convention = convention;

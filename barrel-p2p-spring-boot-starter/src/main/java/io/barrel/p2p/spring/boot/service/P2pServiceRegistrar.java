@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -139,14 +140,15 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         }
     }
 
-    /** Spares clients, which are proxies of the interface, and subclasses of a class that may itself be the service. */
+    /** Spares clients, which are proxies, subclasses of a concrete class, and a fallback beside the real service. */
     private void warnOfAnnotatedSupertype(String bean, Class<?> type) {
         Object source = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
                 .get(P2pService.class)
                 .getSource();
         if (source instanceof Class<?> above
                 && Modifier.isAbstract(above.getModifiers())
-                && !Proxy.isProxyClass(type)) {
+                && !Proxy.isProxyClass(type)
+                && !isOffered(above)) {
             IgnoredConfiguration.report(
                     beans,
                     bean,
@@ -154,6 +156,14 @@ final class P2pServiceRegistrar extends BeanRegistrar {
                             + above.getSimpleName() + ".",
                     "Move @P2pService to the bean's class, " + ClassUtils.getShortName(type) + ".");
         }
+    }
+
+    private boolean isOffered(Class<?> supertype) {
+        return Stream.of(beans.getBeanNamesForType(supertype, true, false))
+                .map(bean -> beans.getType(bean, false))
+                .anyMatch(type -> type != null
+                        && !type.equals(supertype)
+                        && AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), P2pService.class));
     }
 
     /** Checks the annotation. Returns the name and adds the metadata to the map. */

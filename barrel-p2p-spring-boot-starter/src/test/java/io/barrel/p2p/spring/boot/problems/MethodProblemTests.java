@@ -153,7 +153,9 @@ class MethodProblemTests extends ProblemRows {
         a.sources(PlainShelf.class).start();
 
         assertThat(begins("warning", "shelf")).contains("not inherited from Shelf");
-        endsAfter("to the bean's class", () -> a.sources(OfferedShelf.class).start());
+        endsAfter(
+                "to the bean's class",
+                () -> a.sources(OfferedShelf.class, PlainShelf.class).start());
         assertThat(a.node().services().services()).contains("shelf");
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +29,6 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
 
     /** The attribute that identifies the HTTP session of the handshake. */
     static final String LOGIN = "io.barrel.p2p.login";
-
-    /** The attribute of a connection whose session has been ended, and that only waits to be closed. */
-    private static final String ENDED = "io.barrel.p2p.ended";
 
     /** More stalled clients than this delay the closing of other connections, but not the end of their sessions. */
     private static final int CLOSING_THREADS = 16;
@@ -68,7 +66,7 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
     int close(Predicate<WebSocketSession> selected) {
         int closed = 0;
         for (Connection each : List.copyOf(byId.values())) {
-            if (selected.test(each.socket) && byId.remove(each.socket.getId(), each)) {
+            if (selected.test(each.socket) && each.markEnded()) {
                 closed++;
                 each.endSession();
                 closing.execute(each::close);
@@ -77,10 +75,15 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         return closed;
     }
 
-    private record Connection(WebSocketSession socket, WebSocketHandler handler) {
+    /** A connection stays known until it has closed, although its session may have ended before. */
+    private record Connection(WebSocketSession socket, WebSocketHandler handler, AtomicBoolean ended) {
+
+        /** Returns true only once. */
+        boolean markEnded() {
+            return ended.compareAndSet(false, true);
+        }
 
         void endSession() {
-            socket.getAttributes().put(ENDED, true);
             try {
                 handler.afterConnectionClosed(socket, CloseStatus.POLICY_VIOLATION);
             } catch (Exception e) {
@@ -106,22 +109,23 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         @Override
         public void afterConnectionEstablished(WebSocketSession socket) throws Exception {
             if (socket.isOpen()) { // another decorator may have closed it
-                byId.put(socket.getId(), new Connection(socket, getDelegate()));
+                byId.put(socket.getId(), new Connection(socket, getDelegate(), new AtomicBoolean()));
             }
             super.afterConnectionEstablished(socket);
         }
 
         @Override
         public void handleMessage(WebSocketSession socket, WebSocketMessage<?> message) throws Exception {
-            if (!socket.getAttributes().containsKey(ENDED)) {
+            Connection known = byId.get(socket.getId());
+            if (known != null && !known.ended.get()) {
                 super.handleMessage(socket, message);
             }
         }
 
         @Override
         public void afterConnectionClosed(WebSocketSession socket, CloseStatus status) throws Exception {
-            if (!socket.getAttributes().containsKey(ENDED)) {
-                byId.remove(socket.getId());
+            Connection known = byId.remove(socket.getId());
+            if (known == null || known.markEnded()) {
                 super.afterConnectionClosed(socket, status);
             }
         }

@@ -57,6 +57,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 
 /** Presence, closing, logouts and headers, on two applications with real nodes and WebSockets. */
 @Tag("long")
@@ -76,6 +77,8 @@ class LivePagesTests {
     static class Site implements WebSocketMessageBrokerConfigurer {
 
         final List<Object> presence = new CopyOnWriteArrayList<>();
+        private final Set<Thread> loggingOut = ConcurrentHashMap.newKeySet();
+        final List<SessionDisconnectEvent> insideLogout = new CopyOnWriteArrayList<>();
         private final ObjectProvider<SimpMessagingTemplate> template;
 
         Site(ObjectProvider<SimpMessagingTemplate> template) {
@@ -106,7 +109,21 @@ class LivePagesTests {
 
         @GetMapping("/logout")
         void logout(HttpServletRequest request) {
-            request.getSession().invalidate();
+            invalidate(request.getSession());
+        }
+
+        private void invalidate(HttpSession session) {
+            loggingOut.add(Thread.currentThread());
+            session.invalidate();
+            loggingOut.remove(Thread.currentThread());
+        }
+
+        /** Such a listener would run in the transaction of the logout. */
+        @EventListener
+        void onDisconnect(SessionDisconnectEvent event) {
+            if (loggingOut.contains(Thread.currentThread())) {
+                insideLogout.add(event);
+            }
         }
 
         /** Tells an asynchronous request that the other filters have returned. */
@@ -124,7 +141,7 @@ class LivePagesTests {
 
         @GetMapping("/logout-later")
         CompletableFuture<?> logoutLater(HttpSession session, @RequestAttribute CompletableFuture<?> returned) {
-            return returned.thenRun(session::invalidate);
+            return returned.thenRun(() -> invalidate(session));
         }
 
         @GetMapping("/logout-in-dispatch")
@@ -304,6 +321,7 @@ class LivePagesTests {
         get(first, "/logout", login);
 
         assertClosed(beforeNewId, here, atRoot);
+        assertThat(first.context.getBean(Site.class).insideLogout).isEmpty();
         assertThat(sockJs.closed).succeedsWithin(LONG_AWAIT_TIMEOUT);
         assertThat(first.context.getBean(StompSessions.class).closeUser("ada"))
                 .succeedsWithin(LONG_AWAIT_TIMEOUT)
@@ -314,13 +332,16 @@ class LivePagesTests {
     void asynchronousLogoutClosesItsSockets() throws Exception {
         for (String path : List.of("/logout-later", "/logout-in-dispatch")) {
             String login = get(first, "/login", "none=none");
+            Tab here = keep(new Tab(first, "/socket?" + path, login));
+            here.send("CONNECT\naccept-version:1.2", "");
             Tab tab = keep(new Tab(second, "/socket?" + path, login));
             tab.send("CONNECT\naccept-version:1.2", "");
             await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(first).contains(new UserOnline(path)));
 
             get(first, path, login);
 
-            assertClosed(tab);
+            assertClosed(here, tab);
+            assertThat(first.context.getBean(Site.class).insideLogout).isEmpty();
         }
     }
 

@@ -67,6 +67,7 @@ class OpenSocketsTests {
 
         verify(stomp).afterConnectionEstablished(socket);
         verify(stomp).afterConnectionClosed(socket, POLICY_VIOLATION);
+        socket.getAttributes().clear(); // as a decorator may
         endpoint.handleMessage(socket, new TextMessage("SEND"));
         endpoint.afterConnectionClosed(socket, POLICY_VIOLATION);
         verifyNoMoreInteractions(stomp);
