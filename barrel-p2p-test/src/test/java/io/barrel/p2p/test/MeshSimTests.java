@@ -234,6 +234,17 @@ class MeshSimTests implements SimProtocols.Listener {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void broadcastReachesTheRestWhenItsOnlyHolderStops(long seed) {
+        SimCluster cluster = start(10, MESH, seed).loss(node(0), range(2, 10), 1);
+        List<Delivery> received = publish(cluster, 0);
+
+        cluster.settle(ofMillis(10)).crash(node(0, 2)).settle(ofSeconds(1)).stop(node(1));
+
+        assertReachedOnce(received, cluster.settle(ofSeconds(5)).up());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void broadcastReachesANodeThatHasOneLinkLeft(long seed) {
         SimCluster cluster = start(10, MESH, seed).loss(range(0, 8), node(8), 1);
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** The lazy queue of Plumtree: batches the announcements to each peer, for a moment or until a message is full. */
 final class LazyPushQueue {
@@ -50,6 +51,12 @@ final class LazyPushQueue {
 
     void removePeer(NodeId peer) {
         queued.remove(peer);
+    }
+
+    /** Removes everything without sending it. */
+    void drainTo(BiConsumer<NodeId, Announcement> target) {
+        queued.forEach((peer, toPeer) -> toPeer.values().forEach(announcement -> target.accept(peer, announcement)));
+        queued.clear();
     }
 
     /** Sends everything. */

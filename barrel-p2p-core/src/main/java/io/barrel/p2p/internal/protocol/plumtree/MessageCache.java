@@ -73,8 +73,12 @@ final class MessageCache {
         }
 
         private int bytes() {
-            return push.payload().remaining() + Bounds.bytes(push.context()) + OVERHEAD;
+            return sizeOf(push);
         }
+    }
+
+    static int sizeOf(Push push) {
+        return push.payload().remaining() + Bounds.bytes(push.context()) + OVERHEAD;
     }
 
     MessageCache(long ageMillis, long maxBytes) {

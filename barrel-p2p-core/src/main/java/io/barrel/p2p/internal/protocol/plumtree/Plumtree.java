@@ -43,6 +43,12 @@ public final class Plumtree {
     /** How long those to others than the successor wait: they are needed only if the ring is broken as well. */
     static final long MESH_DEFER_MILLIS = 2_000;
 
+    /** So much traffic ends that wait, because it displaces broadcasts from the cache. Heavy traffic gains nothing. */
+    static final int MESH_DEFER_BYTES = 64 << 10;
+
+    /** With fewer neighbours, as by default, announcing to all costs little and repairs two failures sooner. */
+    private static final int MIN_RING_PEERS = 6;
+
     /** The broadcasts of the last so many milliseconds are announced again over a new edge or a replaced link. */
     static final long REANNOUNCE_MILLIS = 10_000;
 
@@ -69,6 +75,7 @@ public final class Plumtree {
     private final LazyPushQueue deferred;
     private final Map<NodeId, Long> memberSince = new HashMap<>();
     private final FullMesh mesh;
+    private long bytesSinceDeferred;
     private boolean sweeping;
     private long leftAt = Long.MIN_VALUE;
     private boolean left;
@@ -117,6 +124,12 @@ public final class Plumtree {
         left = true;
         tree.makeAllEager();
         forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
+        deferred.drainTo((peer, announcement) -> {
+            MessageCache.CachedPush cached = cache.get(announcement.id());
+            if (cached != null && !congested.test(peer)) {
+                effects.send(peer, cached.push());
+            }
+        });
     }
 
     /** This node has left, and its neighbours have not confirmed that they pass its last broadcasts on. */
@@ -272,17 +285,25 @@ public final class Plumtree {
         if (pushed && from == null) {
             cache.onPushed(push.id());
         }
+        bytesSinceDeferred += MessageCache.sizeOf(push);
+        if (bytesSinceDeferred > MESH_DEFER_BYTES) {
+            bytesSinceDeferred = 0;
+            deferred.drainTo((peer, announcement) -> announcements.add(peer, announcement, MESH_ANNOUNCE_MILLIS));
+        }
         missing.resolve(push.id());
         sweepLater();
     }
 
     /** Makes sure that a peer gets a broadcast which its origin has sent to all. */
     private void forwardInMesh(Push push, NodeId from, NodeId peer) {
+        boolean ring = !left
+                && tree.peers().size() >= MIN_RING_PEERS
+                && config.cacheAge().toMillis() >= 2 * MESH_DEFER_MILLIS;
         boolean direct = from.equals(push.origin());
         boolean successor = mesh.isSuccessor(peer, push.origin());
-        if (direct && !successor) {
+        if (ring && direct && !successor) {
             deferred.add(peer, new Announcement(push.id(), push.round()));
-        } else if (!direct && successor && !congested.test(peer)) {
+        } else if (ring && !direct && successor && !congested.test(peer)) {
             // The origin has missed this node. If it has missed the next ones too, each would wait for a graft in turn.
             effects.send(peer, push);
         } else {
@@ -347,6 +368,7 @@ public final class Plumtree {
         if (timer instanceof GossipTimer.Flush) {
             announcements.flush();
         } else if (timer instanceof GossipTimer.FlushDeferred) {
+            bytesSinceDeferred = 0;
             deferred.flush();
         } else if (timer instanceof GossipTimer.Missing missingTimer) {
             graft(missingTimer.id());

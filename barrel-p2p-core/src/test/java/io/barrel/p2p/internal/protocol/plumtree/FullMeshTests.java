@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class FullMeshTests {
 
+    /** The neighbours in the smallest mesh that has a ring. The successor is t. */
+    private static final String[] RING = {"origin", "b", "c", "d", "z", "t"};
+
     private static PlumtreeFixture meshOf(String... others) {
         PlumtreeFixture machine = PlumtreeFixture.with(others);
         Stream.of(others).forEach(name -> machine.handle(tree -> tree.onMemberUp(node(name), machine.now)));
@@ -73,37 +76,61 @@ class FullMeshTests {
 
     @Test
     void announcementsToOthersThanTheSuccessorAreDeferred() {
-        PlumtreeFixture machine = receivedFrom("origin", "origin", "b", "z", "t");
+        PlumtreeFixture machine = receivedFrom("origin", RING);
 
         assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
                 .containsExactly("t");
         assertThat(machine.advance(Plumtree.MESH_DEFER_MILLIS).receivers(IHave.class))
-                .containsExactly("b", "z");
+                .containsExactly("b", "c", "d", "z");
+    }
+
+    @Test
+    void meshOfTheDefaultSizeDefersNothing() {
+        PlumtreeFixture machine = receivedFrom("origin", "origin", "b", "c", "d", "t");
+
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
+                .hasSize(4);
     }
 
     @Test
     void lossOfANeighbourSendsTheDeferredAnnouncements() {
-        assertThat(receivedFrom("origin", "origin", "b", "c", "d").down("c").receivers(IHave.class))
-                .containsExactly("d");
+        assertThat(receivedFrom("origin", RING).down("c").receivers(IHave.class))
+                .containsExactly("b", "d", "z");
+    }
+
+    @Test
+    void trafficThatFillsTheCacheEndsTheDeferral() {
+        PlumtreeFixture machine = receivedFrom("origin", RING).publish("x".repeat(Plumtree.MESH_DEFER_BYTES));
+
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
+                .hasSize(5);
+    }
+
+    @Test
+    void leavingNodeSendsInFullWhatItHasDeferred() {
+        PlumtreeFixture machine = receivedFrom("origin", RING);
+
+        machine.handle(tree -> tree.onLeaving(machine.now));
+
+        assertThat(machine.receivers(Push.class)).containsExactly("b", "c", "d", "z");
     }
 
     @Test
     void nodeThatTheOriginMissedSendsItToItsSuccessorAndAnnouncesItToTheOthers() {
-        PlumtreeFixture machine = receivedFrom("d", "origin", "b", "c", "d");
+        PlumtreeFixture machine = receivedFrom("d", RING);
 
-        assertThat(machine.receivers(Push.class)).containsExactly("b");
+        assertThat(machine.receivers(Push.class)).containsExactly("t");
         assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).receivers(IHave.class))
-                .contains("c");
+                .contains("b", "c", "z");
     }
 
     @Test
     void congestedSuccessorGetsOnlyTheId() {
-        PlumtreeFixture machine = meshOf("origin", "b", "c");
-        machine.congested.add(node("b"));
+        PlumtreeFixture machine = meshOf(RING);
+        machine.congested.add(node("t"));
 
-        assertThat(machine.receive("c", fromOriginAmong("origin", "b", "c")).sent())
-                .isEmpty();
-        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).announced("b"))
+        assertThat(machine.receive("c", fromOriginAmong(RING)).sent()).isEmpty();
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS).announced("t"))
                 .hasSize(1);
     }
 
