@@ -983,7 +983,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Runs the experiments of docs/evidence and nothing else: ./mvnw -pl barrel-p2p-test -am -Pevidence test -->
+            <!-- Runs the experiments of benchmarks/evidence and nothing else: ./mvnw -pl barrel-p2p-test -am -Pevidence test -->
             <id>evidence</id>
             <properties>
                 <tests.included>evidence</tests.included>

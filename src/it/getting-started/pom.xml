@@ -7,5 +7,5 @@
     <artifactId>getting-started</artifactId>
     <version>1</version>
     <packaging>pom</packaging>
-    <description>Nothing but the place of verify.groovy, which follows docs/getting-started.md.</description>
+    <description>Nothing but the place of verify.groovy, which follows docs/guide/02-getting-started.md.</description>
 </project>

@@ -1,10 +1,10 @@
-// Follows docs/getting-started.md to the letter in an empty folder: writes the files it shows, types the commands it shows, and sees what it
+// Follows docs/guide/02-getting-started.md to the letter in an empty folder: writes the files it shows, types the commands it shows, and sees what it
 // says. Only the HTTP ports are free ones, and the cluster's directory is below the folder.
 
 import groovy.json.JsonSlurper
 import java.util.concurrent.TimeUnit
 
-def page = new File(basedir, '../../../../docs/getting-started.md').canonicalFile.getText('UTF-8')
+def page = new File(basedir, '../../../../docs/guide/02-getting-started.md').canonicalFile.getText('UTF-8')
 def folder = new File(basedir, 'empty')
 assert !folder.exists() || folder.deleteDir()
 assert folder.mkdirs()

@@ -162,7 +162,7 @@ first_rollout() {
     OLD_ADDRESSES=$(pods .status.podIP)
 }
 
-# These steps produce the cells of the table in docs/evidence/kubernetes.md.
+# These steps produce the cells of the table in benchmarks/evidence/kubernetes.md.
 
 situation() { SITUATION=$1 BEGAN=$EPOCHSECONDS REPAIRED=$EPOCHSECONDS; note "$1"; }
 repair() { show_problems; note "the repair begins; ready pods: $(pods "$READY | .metadata.name" | wc -l)"; REPAIRED=$EPOCHSECONDS; }

@@ -1,11 +1,11 @@
 def project = evaluate(new File(basedir, '../../../../../src/it/pre-release/shop/support.groovy'))
 
 // The files of the first page: a block after `path`: is the file of that path.
-def page = project.source('docs/getting-started.md').getText('UTF-8')
+def page = project.source('docs/guide/02-getting-started.md').getText('UTF-8')
 def files = (page =~ /(?s)`([^`\n]+)`:\n\n```\w+\n(.*?)```/).collect { [it[1], it[2]] }.collectEntries()
 def sources = files.findAll { it.key.startsWith('src/') }
 assert sources.size() == 4
-def script = project.gradleBlock('getting-started.md')
+def script = project.gradleBlock('guide/02-getting-started.md')
 def example = project.gradle(project.folder('example', sources + ['build.gradle.kts': script]))
 
 // Gradle reads our models as Maven does: classifiers, exclusions and optional dependencies.

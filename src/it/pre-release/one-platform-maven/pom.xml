@@ -7,5 +7,5 @@
     <artifactId>one-platform-maven</artifactId>
     <version>1</version>
     <packaging>pom</packaging>
-    <description>Only the place of verify.groovy, which follows docs/how-to/smaller-jar.md with Maven.</description>
+    <description>Only the place of verify.groovy, which follows docs/how-to/packaging.md with Maven.</description>
 </project>

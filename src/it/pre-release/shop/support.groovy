@@ -124,7 +124,7 @@ class Project {
         }
     }
 
-    /** Builds an application like Petclinic without the starter, with it, and with a recipe of docs/how-to/smaller-jar.md, and checks the last. */
+    /** Builds an application like Petclinic without the starter, with it, and with a recipe of docs/how-to/packaging.md, and checks the last. */
     void checkOnePlatform(String buildFile, String without, String standard, String recipe, Closure<File> tool) {
         def empty = ['src/main/java/Main.java': 'public class Main { public static void main(String[] args) {} }']
         def base = tool(folder('without', empty + [(buildFile): without])).length()

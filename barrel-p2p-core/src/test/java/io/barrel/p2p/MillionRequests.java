@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A million requests of 64 threads to one node, at the rate it sustains. Not part of the build:
- * docs/evidence/real-faults.md explains how to run it; {@link RequestLoadTests} does the same in small.
+ * benchmarks/evidence/real-faults.md explains how to run it; {@link RequestLoadTests} does the same in small.
  */
 class MillionRequests {
 

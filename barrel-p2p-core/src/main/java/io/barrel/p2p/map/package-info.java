@@ -1,4 +1,4 @@
-/** Maps that every node holds and may write (docs/how-to/maps.md). */
+/** Maps that every node holds and may write (docs/guide/08-maps.md). */
 @NullMarked
 package io.barrel.p2p.map;
 

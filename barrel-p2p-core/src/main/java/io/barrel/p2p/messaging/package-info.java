@@ -1,4 +1,4 @@
-/** Messages to any member, whether or not it is a neighbour (docs/protocol.md, Messages). */
+/** Messages to any member, whether or not it is a neighbour (docs/contributing/protocol.md, Messages). */
 @NullMarked
 package io.barrel.p2p.messaging;
 

@@ -1,4 +1,4 @@
-/** Keeps the names of jobs, elections, shards, locks and caches apart by application (docs/concepts/scopes.md). */
+/** Keeps the names of jobs, elections, shards, locks and caches apart by application (docs/how-to/scopes.md). */
 @NullMarked
 package io.barrel.p2p.scope;
 

@@ -1,4 +1,7 @@
-/** The registry of services: every node knows which members offer which service (docs/protocol.md, Services). */
+/**
+ * The registry of services: every node knows which members offer which service (docs/contributing/protocol.md,
+ * Services).
+ */
 @NullMarked
 package io.barrel.p2p.service;
 

@@ -1,6 +1,8 @@
 package io.barrel.p2p.test;
 
-/** The cases in which a {@link Deployment} may fall short of a guarantee (docs/evidence/store.md, Deployments). */
+/**
+ * The cases in which a {@link Deployment} may fall short of a guarantee (benchmarks/evidence/store.md, Deployments).
+ */
 enum Exemption {
     /** Every disk that had a change was destroyed or has set it aside, and no hand-over was possible or reported. */
     LAST_COPY_GONE,

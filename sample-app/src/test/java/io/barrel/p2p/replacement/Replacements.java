@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deployments with empty disks, 100,000 keys and 20,000 reminders, for docs/evidence/store.md. Not in the build. */
+/**
+ * Deployments with empty disks, 100,000 keys and 20,000 reminders, for benchmarks/evidence/store.md. Not in the build.
+ */
 class Replacements {
 
     @TempDir

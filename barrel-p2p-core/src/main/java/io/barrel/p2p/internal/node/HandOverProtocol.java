@@ -20,9 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a stopping node does not hold the only copy of its durable states (docs/protocol.md, Hand-over). It
- * syncs them with one member after the other, until one that stays has stored the result. The candidates are the
- * members that it knew when it left the overlay, which may have been long before. After them it tries its contacts.
+ * Makes sure that a stopping node does not hold the only copy of its durable states (docs/contributing/protocol.md,
+ * Hand-over). It syncs them with one member after the other, until one that stays has stored the result. The candidates
+ * are the members that it knew when it left the overlay, which may have been long before. After them it tries its
+ * contacts.
  */
 final class HandOverProtocol {
 

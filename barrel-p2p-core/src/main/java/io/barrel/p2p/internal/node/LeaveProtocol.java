@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graceful leave: makes sure that the remaining members learn that this node leaves (docs/protocol.md, section
- * 8.3). Neighbours that leave at the same time no longer forward broadcasts. So this node probes whether each
+ * The graceful leave: makes sure that the remaining members learn that this node leaves (docs/contributing/protocol.md,
+ * section 8.3). Neighbours that leave at the same time no longer forward broadcasts. So this node probes whether each
  * neighbour stays, and while too few confirm, it notifies other members in growing waves. Members that stay also get
  * the recent roster updates of other nodes, which this node may have been the last to hold.
  */

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
 /**
- * Restores the {@link LocalHealth} of a node that has paused (docs/protocol.md, Local health). It pings the neighbours,
- * and if the node may have been replaced, it catches up on members, claims and schedules. On the loop.
+ * Restores the {@link LocalHealth} of a node that has paused (docs/contributing/protocol.md, Local health). It pings
+ * the neighbours, and if the node may have been replaced, it catches up on members, claims and schedules. On the loop.
  */
 final class PauseRecovery {
 

@@ -20,7 +20,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Failover time, and what moves shards (docs/protocol.md, Claims). {@code -Devidence.claim.hours=1} shrinks it. */
+/**
+ * Failover time, and what moves shards (docs/contributing/protocol.md, Claims). {@code -Devidence.claim.hours=1}
+ * shrinks it.
+ */
 @Tag("evidence")
 class ClaimEvidenceTests {
 

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/how-to/test-your-app.md and test-kit.md to what runs here. */
+/** Holds docs/guide/12-testing.md and test-kit.md to what runs here. */
 class TestYourAppPageTests {
 
-    private static final Path PAGE = Path.of("../docs/how-to/test-your-app.md");
+    private static final Path PAGE = Path.of("../docs/guide/12-testing.md");
 
     @Test
     void exampleIsTheOneThatRunsHere() throws IOException {

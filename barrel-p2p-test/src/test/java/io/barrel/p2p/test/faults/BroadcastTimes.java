@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures, with default settings, how long a broadcast takes to the last of ten processes. Not part of the build,
- * because other work on the machine is part of the figures: docs/evidence/real-faults.md explains how to run it.
+ * because other work on the machine is part of the figures: benchmarks/evidence/real-faults.md explains how to run it.
  */
 class BroadcastTimes {
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures, with default settings, how long after a failure of node 3 nodes 1 and 2 report that it is down. Not part of
- * the build, because other work on the machine is part of the figures: docs/evidence/real-faults.md explains how to run
- * it.
+ * the build, because other work on the machine is part of the figures: benchmarks/evidence/real-faults.md explains how
+ * to run it.
  */
 class DetectionTimes {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three processes write to a map while the disk of the first one fails, for a while or permanently. Prints the results
- * that the writers get (docs/evidence/store.md), and checks that nothing is missing that was stored.
+ * that the writers get (benchmarks/evidence/store.md), and checks that nothing is missing that was stored.
  */
 class DiskFaultsIT {
 

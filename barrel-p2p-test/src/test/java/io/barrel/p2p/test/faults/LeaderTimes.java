@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures, with default settings, when one of seven processes leads after the leader was killed, or stopped for 10 s.
- * Not part of the build, because other work on the machine is part of the figures (docs/evidence/real-faults.md).
+ * Not part of the build, because other work on the machine is part of the figures (benchmarks/evidence/real-faults.md).
  */
 class LeaderTimes {
 

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures how long nothing arrives when a link moves to another port while streams fill it in both directions. Not
- * part of the build, because other work on the machine is part of the figures: docs/evidence/hosts.md explains how to
- * run it.
+ * part of the build, because other work on the machine is part of the figures: benchmarks/evidence/hosts.md explains
+ * how to run it.
  */
 class MigrationTimes {
 

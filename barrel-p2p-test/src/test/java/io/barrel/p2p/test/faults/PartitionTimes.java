@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures, with default settings, how soon twelve processes agree again after two halves of them were partitioned for
  * three minutes and both wrote to the registry of services, and what that costs on the wire. Not part of the build,
- * because it takes minutes and other work on the machine is part of the figures: docs/evidence/real-faults.md explains
- * how to run it.
+ * because it takes minutes and other work on the machine is part of the figures: benchmarks/evidence/real-faults.md
+ * explains how to run it.
  */
 class PartitionTimes {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what the entries of a map cost on disk, in memory and at the start, and how many writes a disk stores. Not
- * part of the build, because other work on the machine is part of the figures (docs/evidence/store.md).
+ * part of the build, because other work on the machine is part of the figures (benchmarks/evidence/store.md).
  */
 class StoreTimes {
 

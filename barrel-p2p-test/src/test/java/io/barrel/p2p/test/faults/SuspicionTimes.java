@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures, with default settings, when each of ten processes marks one of them suspect and dead, and that a short
  * pause costs no service. Not part of the build, because other work on the machine is part of the figures:
- * docs/evidence/real-faults.md explains how to run it.
+ * benchmarks/evidence/real-faults.md explains how to run it.
  */
 class SuspicionTimes {
 

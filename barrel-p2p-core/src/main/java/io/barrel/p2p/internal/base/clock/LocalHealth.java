@@ -1,9 +1,9 @@
 package io.barrel.p2p.internal.base.clock;
 
 /**
- * What the pauses of a node mean for its work (docs/protocol.md, Local health). They add up until a member acknowledges
- * a later ping, because a node that runs only for moments may lose its links and be marked dead without noticing.
- * Times are monotonic milliseconds. On the loop, unless noted.
+ * What the pauses of a node mean for its work (docs/contributing/protocol.md, Local health). They add up until a member
+ * acknowledges a later ping, because a node that runs only for moments may lose its links and be marked dead without
+ * noticing. Times are monotonic milliseconds. On the loop, unless noted.
  */
 public final class LocalHealth {
 

@@ -4,9 +4,9 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.function.LongSupplier;
 
 /**
- * The time of day that a node uses, normally that of its wall clock (docs/protocol.md, Clocks). If the wall clock steps
- * by more than others tolerate, the node keeps its former time until other clocks confirm the new one, or none answers.
- * So a clock that is set wrong under a running node is harmless.
+ * The time of day that a node uses, normally that of its wall clock (docs/contributing/protocol.md, Clocks). If the
+ * wall clock steps by more than others tolerate, the node keeps its former time until other clocks confirm the new one,
+ * or none answers. So a clock that is set wrong under a running node is harmless.
  *
  * <p>For each input the loop calls {@link #advance}, adds the reading that the input may carry, and calls
  * {@link #decide}. Times are in milliseconds. On the loop, unless noted.

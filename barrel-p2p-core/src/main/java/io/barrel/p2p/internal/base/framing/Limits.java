@@ -3,7 +3,10 @@ package io.barrel.p2p.internal.base.framing;
 /** Bounds on what is accepted from the wire. Each is checked before memory is allocated for what it bounds. */
 public final class Limits {
 
-    /** The largest payload of one control frame, in bytes: a 1 MiB broadcast and its header (docs/protocol.md). */
+    /**
+     * The largest payload of one control frame, in bytes: a 1 MiB broadcast and its header
+     * (docs/contributing/protocol.md).
+     */
     public static final int MAX_FRAME_PAYLOAD = (1 << 20) + (16 << 10);
 
     /** The largest authentication message, in bytes, length prefix excluded: SESSION's 8 KiB and its type. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A path from one node to another over nodes that pass packets on (docs/protocol.md, Relays). Each has a link to the
- * next.
+ * A path from one node to another over nodes that pass packets on (docs/contributing/protocol.md, Relays). Each has a
+ * link to the next.
  *
  * @param nodes both ends and those between them, in order, each once; 3 to {@link #MAX_NODES}
  */

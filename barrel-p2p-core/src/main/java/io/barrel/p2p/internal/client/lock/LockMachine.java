@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of a node between one start and stop (docs/protocol.md, Locks). The leader of a name's election decides,
- * and the other nodes send it requests. A state machine: clocks, messages and the disk are behind its
+ * The locks of a node between one start and stop (docs/contributing/protocol.md, Locks). The leader of a name's
+ * election decides, and the other nodes send it requests. A state machine: clocks, messages and the disk are behind its
  * {@link LockContext}. On the loop.
  */
 final class LockMachine {

@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a peer's process has ended (docs/protocol.md, section 3.3). If an ACK is late, it probes the peer's
- * port: a host answers a datagram to a closed port with ICMP "port unreachable", and a paused process keeps its port.
+ * Detects that a peer's process has ended (docs/contributing/protocol.md, section 3.3). If an ACK is late, it probes
+ * the peer's port: a host answers a datagram to a closed port with ICMP "port unreachable", and a paused process keeps
+ * its port.
  *
  * <p>ICMP is unauthenticated, and firewalls send it too, often for new flows only. So a refusal counts only on the
  * link's own flow, together with silence, and if that flow was never refused while the peer answered. A socket on that

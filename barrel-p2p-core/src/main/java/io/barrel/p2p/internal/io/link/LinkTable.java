@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one link per peer (docs/protocol.md, section 4): resolves duplicate links, redials a lost watched link before
- * it reports the loss, and buffers frames meanwhile. Confined to the loop; does no I/O of its own.
+ * Holds one link per peer (docs/contributing/protocol.md, section 4): resolves duplicate links, redials a lost watched
+ * link before it reports the loss, and buffers frames meanwhile. Confined to the loop; does no I/O of its own.
  */
 public final class LinkTable {
 

@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.NodeId;
 
-/** One message of the authentication stream (docs/protocol.md, section 2). */
+/** One message of the authentication stream (docs/contributing/protocol.md, section 2). */
 @SuppressWarnings(
         "ArrayRecordComponent") // fixed-length byte strings that are made for one use and never compared as records
 sealed interface AuthMessage {

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authentication handshake, version 2, as a state machine without I/O (docs/protocol.md, section 2). One instance
- * serves one connection and is confined to its loop.
+ * The authentication handshake, version 2, as a state machine without I/O (docs/contributing/protocol.md, section 2).
+ * One instance serves one connection and is confined to its loop.
  *
  * <p>The client is the node that dialled. The client sends SESSION once the server has proved itself; the server sends
  * its SESSION only after the client's was accepted and its pin is durable; the client opens the control stream only

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One step of a node's key to its successor, signed by both (docs/protocol.md, section 2.6).
+ * One step of a node's key to its successor, signed by both (docs/contributing/protocol.md, section 2.6).
  *
  * @param oldKey the key that is replaced
  * @param newKey the key that replaces it

@@ -15,10 +15,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How two nodes agree on an edge and on its end (docs/protocol.md, section 5). In the paper the active view is
- * one-sided. Here a peer enters it only when an accepting reply with the random number of the proposed edge is sent or
- * received, and a message about another edge changes nothing. So a late reply, or a disconnect of an edge that was
- * replaced since, is harmless, and an edge that only one side knows ends when it is used.
+ * How two nodes agree on an edge and on its end (docs/contributing/protocol.md, section 5). In the paper the active
+ * view is one-sided. Here a peer enters it only when an accepting reply with the random number of the proposed edge is
+ * sent or received, and a message about another edge changes nothing. So a late reply, or a disconnect of an edge that
+ * was replaced since, is harmless, and an edge that only one side knows ends when it is used.
  */
 final class EdgeProtocol {
 

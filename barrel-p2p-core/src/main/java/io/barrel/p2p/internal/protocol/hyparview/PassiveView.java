@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PassiveView {
 
-    /** The max backoff after failures (docs/protocol.md, section 5.6). */
+    /** The max backoff after failures (docs/contributing/protocol.md, section 5.6). */
     static final long MAX_BACKOFF_MILLIS = 300_000;
 
     /** The max backoff after refusals: a full peer may have a free slot again soon. */

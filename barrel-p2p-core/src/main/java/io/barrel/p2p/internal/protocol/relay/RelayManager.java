@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links to any member (docs/protocol.md, Relays): directly, or over other nodes until a direct dial succeeds. Also
- * passes on packets of other nodes.
+ * Links to any member (docs/contributing/protocol.md, Relays): directly, or over other nodes until a direct dial
+ * succeeds. Also passes on packets of other nodes.
  *
  * <p>It has no thread, no clock and no socket. Not thread-safe and not re-entrant: its effects must not call it.
  */

@@ -6,7 +6,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The messages of nodes about routes (docs/protocol.md, Relays). */
+/** The messages of nodes about routes (docs/contributing/protocol.md, Relays). */
 public sealed interface RelayMessage extends ProtocolMessage {
 
     /**

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds routes to nodes that this one cannot dial, and helps others to find theirs (docs/protocol.md, Relays). It asks
- * some neighbours. Each of them tries to reach the target itself, and passes the request to one of its neighbours if it
- * cannot. Nodes that answer keep no state.
+ * Finds routes to nodes that this one cannot dial, and helps others to find theirs (docs/contributing/protocol.md,
+ * Relays). It asks some neighbours. Each of them tries to reach the target itself, and passes the request to one of its
+ * neighbours if it cannot. Nodes that answer keep no state.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
  * may only answer {@link RouterOutput.LinkNeeded}, which is the last thing that an input does.

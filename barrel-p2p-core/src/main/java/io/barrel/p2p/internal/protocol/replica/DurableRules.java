@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica that is kept on disk must know about its entries (docs/protocol.md, Removals). Called on the loop,
- * with entries that the {@link ReplicaPolicy} has accepted.
+ * What a replica that is kept on disk must know about its entries (docs/contributing/protocol.md, Removals). Called on
+ * the loop, with entries that the {@link ReplicaPolicy} has accepted.
  */
 public interface DurableRules {
 

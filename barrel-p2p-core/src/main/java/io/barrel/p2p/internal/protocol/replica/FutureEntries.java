@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that a starting node finds on its disk or in the shared store, and that are from the future: either their
- * writer's clock was ahead, or this node's is behind (docs/protocol.md, Clocks). Until another clock tells which,
- * they keep their timestamps, and this node's writes come after them. Then those that are still from the future get new
- * ones, because peers refuse them. On the loop.
+ * writer's clock was ahead, or this node's is behind (docs/contributing/protocol.md, Clocks). Until another clock tells
+ * which, they keep their timestamps, and this node's writes come after them. Then those that are still from the future
+ * get new ones, because peers refuse them. On the loop.
  */
 final class FutureEntries {
 

@@ -6,9 +6,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves the values that are lost when two lineages merge (docs/protocol.md, After a downtime). Any node may pass the
- * other lineage's changes on, so they are known by their time: they were made before the two met. Times are in
- * milliseconds since 1970. On the loop.
+ * Saves the values that are lost when two lineages merge (docs/contributing/protocol.md, After a downtime). Any node
+ * may pass the other lineage's changes on, so they are known by their time: they were made before the two met. Times
+ * are in milliseconds since 1970. On the loop.
  */
 final class LineageMerge {
 

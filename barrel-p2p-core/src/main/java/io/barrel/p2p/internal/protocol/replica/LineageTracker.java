@@ -6,7 +6,10 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Detects a stale copy or a foreign lineage in peers' summaries (docs/protocol.md, After a downtime). On the loop. */
+/**
+ * Detects a stale copy or a foreign lineage in peers' summaries (docs/contributing/protocol.md, After a downtime). On
+ * the loop.
+ */
 final class LineageTracker {
 
     /** Two lineages that are older than this did not begin by the start of one cluster. */

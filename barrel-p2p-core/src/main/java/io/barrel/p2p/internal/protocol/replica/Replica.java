@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A last-writer-wins map that every node holds (docs/protocol.md). Entries written on this node are broadcast. Entries
- * of others arrive as broadcasts, or, if those were lost, by anti-entropy: every
+ * A last-writer-wins map that every node holds (docs/contributing/protocol.md). Entries written on this node are
+ * broadcast. Entries of others arrive as broadcasts, or, if those were lost, by anti-entropy: every
  * {@link ReplicaConfig#antiEntropyPeriod} with a random neighbour, at once with a new neighbour, and with all
  * neighbours soon after this node got changes that way, because those are not broadcast again. Two nodes compare
  * digests from the root of a tree down, and send only entries that differ.

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The history of this node's copy of a durable replica, which decides whether it can be merged with another
- * (docs/protocol.md, After a downtime). It is on disk as an entry without a key, if any other entry is. Times are in
- * milliseconds since 1970. On the loop.
+ * (docs/contributing/protocol.md, After a downtime). It is on disk as an entry without a key, if any other entry is.
+ * Times are in milliseconds since 1970. On the loop.
  */
 final class ReplicaHistory {
 

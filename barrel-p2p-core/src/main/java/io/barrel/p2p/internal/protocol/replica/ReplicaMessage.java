@@ -4,8 +4,8 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.util.List;
 
 /**
- * The anti-entropy messages by which two replicas find and repair their differences (docs/protocol.md). One sends
- * requests, one at a time; the other responds to each without keeping state. Lists must not be changed.
+ * The anti-entropy messages by which two replicas find and repair their differences (docs/contributing/protocol.md).
+ * One sends requests, one at a time; the other responds to each without keeping state. Lists must not be changed.
  */
 public sealed interface ReplicaMessage {
 

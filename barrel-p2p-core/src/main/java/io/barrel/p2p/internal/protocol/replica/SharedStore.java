@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of the durable states that all nodes share, and that outlives them: a table in a database (docs/protocol.md,
- * The shared store). Methods block, and throw a {@link RuntimeException} if they fail; each may be repeated. Used by
- * one thread at a time, never by the loop.
+ * A copy of the durable states that all nodes share, and that outlives them: a table in a database
+ * (docs/contributing/protocol.md, The shared store). Methods block, and throw a {@link RuntimeException} if they fail;
+ * each may be repeated. Used by one thread at a time, never by the loop.
  */
 public interface SharedStore {
 

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that tie a {@link SharedStore} to data directories, and what follows from them (docs/protocol.md, The
- * identity of the store). Counters are milliseconds by the store's clock, increased as needed to keep them ordered.
+ * The rows that tie a {@link SharedStore} to data directories, and what follows from them
+ * (docs/contributing/protocol.md, The identity of the store). Counters are milliseconds by the store's clock, increased
+ * as needed to keep them ordered.
  */
 public final class StoreIdentity {
 

@@ -13,8 +13,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node's copy of a durable replica can be relied on (docs/protocol.md, Synchronization). It turns
- * inputs into the events of {@link CopyStatus}. On the loop.
+ * Decides whether this node's copy of a durable replica can be relied on (docs/contributing/protocol.md,
+ * Synchronization). It turns inputs into the events of {@link CopyStatus}. On the loop.
  */
 final class Synchronizer implements SyncListener, Reconciler.Owner {
 

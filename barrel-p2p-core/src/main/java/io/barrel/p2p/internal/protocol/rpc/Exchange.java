@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messaging state machine of one node (docs/protocol.md, Messages). Messages are numbered, kept until they are
- * acknowledged, and retransmitted over the next link, so that each is handled once and in order even if links are
- * lost.
+ * The messaging state machine of one node (docs/contributing/protocol.md, Messages). Messages are numbered, kept until
+ * they are acknowledged, and retransmitted over the next link, so that each is handled once and in order even if links
+ * are lost.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
  * must not call {@link #handle}.

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One frame of a conversation (docs/protocol.md, Messages).
+ * One frame of a conversation (docs/contributing/protocol.md, Messages).
  *
  * @param kind its kind
  * @param caller whether the sender is the client side; otherwise it is the server side

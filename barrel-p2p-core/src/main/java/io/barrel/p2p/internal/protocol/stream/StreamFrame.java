@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.protocol.stream;
 import io.barrel.p2p.stream.StreamFailure;
 import java.nio.ByteBuffer;
 
-/** The frames of the stream protocol (docs/protocol.md, Streams). */
+/** The frames of the stream protocol (docs/contributing/protocol.md, Streams). */
 public sealed interface StreamFrame {
 
     /** The stream, as the node that opened it numbered it. */

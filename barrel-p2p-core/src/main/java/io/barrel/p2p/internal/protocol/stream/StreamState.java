@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one end of a stream (docs/protocol.md, Streams): its send and receive buffers and timeouts. It
- * does no I/O and has no thread or clock: the time is passed in, in microseconds. After each call,
+ * The state machine of one end of a stream (docs/contributing/protocol.md, Streams): its send and receive buffers and
+ * timeouts. It does no I/O and has no thread or clock: the time is passed in, in microseconds. After each call,
  * {@link #nextControlFrame} and {@link #nextDataFrame} return the frames to send. Not thread-safe unless stated.
  */
 public final class StreamState {

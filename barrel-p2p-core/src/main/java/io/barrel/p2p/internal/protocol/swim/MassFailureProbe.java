@@ -11,9 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Probes other members when this node loses several neighbours at once, or its last one (docs/protocol.md, section
- * 8.4). Others may have failed too, unnoticed by any neighbour, and this node may have missed which nodes left. In a
- * small cluster it probes all members at once. In a large one, until some respond, and two more for each that does not.
+ * Probes other members when this node loses several neighbours at once, or its last one (docs/contributing/protocol.md,
+ * section 8.4). Others may have failed too, unnoticed by any neighbour, and this node may have missed which nodes left.
+ * In a small cluster it probes all members at once. In a large one, until some respond, and two more for each that does
+ * not.
  */
 final class MassFailureProbe {
 

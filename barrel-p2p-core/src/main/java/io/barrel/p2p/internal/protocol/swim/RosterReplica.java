@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roster of one node: a replica with one entry for each member, which only the member itself and nodes that cannot
- * reach it write (docs/protocol.md, Roster). There are no heartbeats: a neighbour notices a lost link, and another node
- * a failed probe. They broadcast that they suspect the member. The member refutes it by increasing its refutation, and
- * any node that received something from it a moment ago vouches for it.
+ * reach it write (docs/contributing/protocol.md, Roster). There are no heartbeats: a neighbour notices a lost link, and
+ * another node a failed probe. They broadcast that they suspect the member. The member refutes it by increasing its
+ * refutation, and any node that received something from it a moment ago vouches for it.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
  * must not call it. {@link #view} is for any thread.

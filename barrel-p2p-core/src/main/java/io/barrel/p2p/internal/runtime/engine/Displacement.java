@@ -16,9 +16,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this process out of the cluster while a later start of the same node is a member (docs/protocol.md, Two
- * processes of one node). It ends all links, and dials only the member that has refused it, until that member admits
- * it. On the loop, unless noted.
+ * Keeps this process out of the cluster while a later start of the same node is a member
+ * (docs/contributing/protocol.md, Two processes of one node). It ends all links, and dials only the member that has
+ * refused it, until that member admits it. On the loop, unless noted.
  */
 final class Displacement {
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rows of a registry and the failed handshakes prove about one peer that is no member (docs/protocol.md,
- * Registrations). Times are monotonic milliseconds. No I/O.
+ * What the rows of a registry and the failed handshakes prove about one peer that is no member
+ * (docs/contributing/protocol.md, Registrations). Times are monotonic milliseconds. No I/O.
  */
 final class RegistryEvidence {
 

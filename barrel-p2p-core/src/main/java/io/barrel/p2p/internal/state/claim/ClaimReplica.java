@@ -34,9 +34,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Replicates who holds the seats of groups (docs/protocol.md, Claims). Each participant broadcasts which seats it
- * claims. If several claim a seat, the one with the greatest fence holds it, until it releases it, leaves, is marked
- * dead, or another node claims the seat with a greater fence.
+ * Replicates who holds the seats of groups (docs/contributing/protocol.md, Claims). Each participant broadcasts which
+ * seats it claims. If several claim a seat, the one with the greatest fence holds it, until it releases it, leaves, is
+ * marked dead, or another node claims the seat with a greater fence.
  *
  * <p>{@link #view} may be called from any thread, everything else only on the loop.
  */

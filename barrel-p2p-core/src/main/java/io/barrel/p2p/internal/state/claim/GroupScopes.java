@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.scope.Scope;
 import java.util.function.Predicate;
 
-/** Applies the scope of a node to its groups (docs/protocol.md, Scopes). Immutable. */
+/** Applies the scope of a node to its groups (docs/contributing/protocol.md, Scopes). Immutable. */
 public final class GroupScopes {
 
     private static final String PREFIX = "scope:";

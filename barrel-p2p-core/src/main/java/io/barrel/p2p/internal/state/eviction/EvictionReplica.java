@@ -30,8 +30,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest evictions from the caches of the cluster (docs/protocol.md, Evictions). Each node writes entries of its
- * own. So if two nodes evict the same key at the same time, a third one gets both evictions, whatever their clocks say.
+ * The latest evictions from the caches of the cluster (docs/contributing/protocol.md, Evictions). Each node writes
+ * entries of its own. So if two nodes evict the same key at the same time, a third one gets both evictions, whatever
+ * their clocks say.
  */
 public final class EvictionReplica implements ReplicatedState {
 

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry's value in {@link EvictionReplica} (docs/protocol.md, Evictions).
+ * An entry's value in {@link EvictionReplica} (docs/contributing/protocol.md, Evictions).
  *
  * @param scope that of the writer
  * @param unless as in {@link Eviction}

@@ -24,9 +24,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the scope of a node to the entries of jobs (docs/protocol.md, Scopes). A job has one entry in each scope.
- * While an application runs with and without its scope, the later of its two entries is copied over the other, with its
- * version, so that all its nodes go on from the same state. On the loop.
+ * Applies the scope of a node to the entries of jobs (docs/contributing/protocol.md, Scopes). A job has one entry in
+ * each scope. While an application runs with and without its scope, the later of its two entries is copied over the
+ * other, with its version, so that all its nodes go on from the same state. On the loop.
  */
 public final class JobScopes {
 

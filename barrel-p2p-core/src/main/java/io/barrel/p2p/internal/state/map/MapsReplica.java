@@ -43,8 +43,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local replica of all maps of the application (docs/protocol.md, Maps). {@link #view} may be called by any
- * thread, everything else only on the loop.
+ * The local replica of all maps of the application (docs/contributing/protocol.md, Maps). {@link #view} may be called
+ * by any thread, everything else only on the loop.
  */
 public final class MapsReplica extends LwwState implements DurableState {
 

@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates revocations (docs/protocol.md, Revocation): a grow-only replica of those that this node honours. A
- * revocation is in the node's registry before any event or broadcast reports it.
+ * Replicates revocations (docs/contributing/protocol.md, Revocation): a grow-only replica of those that this node
+ * honours. A revocation is in the node's registry before any event or broadcast reports it.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects
  * must not call {@link #handle}.

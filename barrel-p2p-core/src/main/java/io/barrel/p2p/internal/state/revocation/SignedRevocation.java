@@ -88,7 +88,7 @@ public record SignedRevocation(
         return NodeIdentity.verify(issuerKey, message(cluster), signature.toByteArray());
     }
 
-    /** The bytes that are signed: docs/protocol.md, section 12.2. */
+    /** The bytes that are signed: docs/contributing/protocol.md, section 12.2. */
     byte[] message(String cluster) {
         byte[] clusterBytes = cluster.getBytes(StandardCharsets.UTF_8);
         byte[] issuerBytes = issuer.value().getBytes(StandardCharsets.US_ASCII);

@@ -65,8 +65,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates jobs, reminders and their state to every node (docs/protocol.md, Schedules). The node that holds the seat
- * of a job or a reminder runs it.
+ * Replicates jobs, reminders and their state to every node (docs/contributing/protocol.md, Schedules). The node that
+ * holds the seat of a job or a reminder runs it.
  *
  * <p>{@link #view} may be called from any thread, everything else only on the loop.
  */

@@ -32,9 +32,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of the cluster, as one node holds them (docs/protocol.md, Services): each member writes what it offers.
- * What is shown depends on the roster: the services of a dead member are hidden, not removed, and are back when the
- * member is. {@link #view} is for any thread.
+ * The services of the cluster, as one node holds them (docs/contributing/protocol.md, Services): each member writes
+ * what it offers. What is shown depends on the roster: the services of a dead member are hidden, not removed, and are
+ * back when the member is. {@link #view} is for any thread.
  */
 public final class ServiceReplica extends OwnedState {
 

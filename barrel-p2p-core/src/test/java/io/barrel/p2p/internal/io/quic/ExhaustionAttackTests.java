@@ -34,7 +34,7 @@ class ExhaustionAttackTests {
     private static final NodeId NOBODY = NodeId.of("nobody@test");
     private static final int PACKETS = 5_000;
 
-    /** What one node may call another at (docs/protocol.md, section 9.2). */
+    /** What one node may call another at (docs/contributing/protocol.md, section 9.2). */
     private static final int ADDRESSES = 4_096;
 
     @AutoClose

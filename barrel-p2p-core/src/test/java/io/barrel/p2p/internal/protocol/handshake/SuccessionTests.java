@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a node accepts that a new key followed from the pinned one (docs/protocol.md, section 2.6). */
+/** When a node accepts that a new key followed from the pinned one (docs/contributing/protocol.md, section 2.6). */
 class SuccessionTests {
 
     private static final long HOUR = 3_600_000;

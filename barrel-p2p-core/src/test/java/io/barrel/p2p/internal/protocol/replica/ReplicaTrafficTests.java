@@ -53,7 +53,7 @@ class ReplicaTrafficTests {
         }
         lines.forEach(System.out::println);
         Path directory = Path.of(
-                        System.getProperty("evidence.dir", System.getProperty("basedir", ".") + "/../docs/evidence"))
+                        System.getProperty("evidence.dir", System.getProperty("basedir", ".") + "/../benchmarks/evidence"))
                 .resolve("replica")
                 .normalize();
         Files.createDirectories(directory);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Measures the heap that the most tombstones of maps take (docs/evidence/store.md). */
+/** Measures the heap that the most tombstones of maps take (benchmarks/evidence/store.md). */
 class MillionTombstones {
 
     private static final long EPOCH = 1_800_000_000_000L;

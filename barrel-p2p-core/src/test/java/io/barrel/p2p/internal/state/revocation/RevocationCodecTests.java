@@ -93,7 +93,7 @@ class RevocationCodecTests {
         assertThat(right.isSignedFor(CLUSTER)).isTrue();
     }
 
-    /** The bytes of docs/protocol.md, section 12.2. */
+    /** The bytes of docs/contributing/protocol.md, section 12.2. */
     @Test
     void signedBytesAreAsDocumented() {
         byte[] message = new SignedRevocation(

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures what two replicas do with 200 finished reminders a second for a day of virtual time
- * (docs/evidence/store.md). Both get the last entry of each reminder as a broadcast, and compare themselves as
+ * (benchmarks/evidence/store.md). Both get the last entry of each reminder as a broadcast, and compare themselves as
  * neighbours do. {@code -Dday.heap} is the heap in MiB from which their bounds follow.
  */
 class FinishedReminders {

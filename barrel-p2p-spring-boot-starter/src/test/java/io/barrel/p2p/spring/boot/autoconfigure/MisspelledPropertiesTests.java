@@ -203,7 +203,7 @@ class MisspelledPropertiesTests {
     })
     void keyOfTheErlangLibraryIsNamedWithItsProperty(String key, String property, CapturedOutput output)
             throws IOException {
-        assertThat(Files.readString(Path.of("../docs/from-erlang.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/from-erlang.md")))
                 .contains("| `" + key + "` | `" + PREFIX + property + "` |");
 
         start(new MapPropertySource("file", Map.of("barrel_p2p." + key, "1", variable(PREFIX + key), "1")));

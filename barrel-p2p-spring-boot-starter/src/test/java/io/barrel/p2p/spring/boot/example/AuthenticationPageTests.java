@@ -8,10 +8,10 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/how-to/configure-authentication.md. */
+/** Runs the commands of docs/how-to/authentication.md. */
 class AuthenticationPageTests {
 
-    private static final String PAGE = "how-to/configure-authentication.md";
+    private static final String PAGE = "how-to/authentication.md";
 
     @Test
     void cookieOfThePageIsRandomAndLong(@TempDir Path directory) throws IOException, InterruptedException {

@@ -25,13 +25,13 @@ import org.springframework.context.annotation.Import;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Does what docs/how-to/broadcasts.md and members.md say, with the text of the pages themselves. */
+/** Does what docs/guide/10-broadcasts.md and members.md say, with the text of the pages themselves. */
 @ExtendWith(OutputCaptureExtension.class)
 class BroadcastsPageTests {
 
     @Test
     void beansAreThoseThatAreCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/broadcasts.md").blocks("java")).containsExactly(Page.source("PriceBoard"));
+        assertThat(Page.of("guide/10-broadcasts.md").blocks("java")).containsExactly(Page.source("PriceBoard"));
         assertThat(Page.of("how-to/members.md").blocks("java"))
                 .containsExactly(Page.source("MemberLogger"), Page.source("NeighbourLogger"));
     }

@@ -20,14 +20,14 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 
-/** Does what docs/how-to/caches.md says, with the class that it shows. */
+/** Does what docs/guide/09-caches.md says, with the class that it shows. */
 @Tag("long")
 class CachesPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/caches.md").blocks("java")).containsExactly(Page.source("Articles"));
-        assertThat(Page.of("reference/failures/caches.md").blocks("java"))
+        assertThat(Page.of("guide/09-caches.md").blocks("java")).containsExactly(Page.source("Articles"));
+        assertThat(Page.of("reference/caches.md").blocks("java"))
                 .containsExactly(Page.source("RenamedArticles"), Page.source("OwnCacheManager"));
     }
 

@@ -19,15 +19,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Our names in docs/from-erlang.md exist. Properties, meters and requests are looked up in the reference pages, which
- * other tests hold to the code.
+ * Our names in docs/reference/from-erlang.md exist. Properties, meters and requests are looked up in the reference
+ * pages, which other tests hold to the code.
  */
 class FromErlangPageTests {
 
     private final Page page;
 
     FromErlangPageTests() throws IOException {
-        page = Page.of("from-erlang.md");
+        page = Page.of("reference/from-erlang.md");
     }
 
     @Test

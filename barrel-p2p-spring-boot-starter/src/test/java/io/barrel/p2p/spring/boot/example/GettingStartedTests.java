@@ -29,12 +29,12 @@ import org.springframework.core.io.ByteArrayResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Does what docs/getting-started.md says, with the text of the page itself. */
+/** Does what docs/guide/02-getting-started.md says, with the text of the page itself. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
 class GettingStartedTests {
 
-    private static final String PAGE = "getting-started.md";
+    private static final String PAGE = "guide/02-getting-started.md";
     private static final Pattern WRITING = Pattern.compile("Writing (\\S+), attempt 1");
 
     @Test

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/leaders.md and docs/how-to/shards.md say, with the classes that they show. */
+/** Does what docs/guide/07-leaders.md and docs/how-to/shards.md say, with the classes that they show. */
 class LeadersPageTests {
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
-        List<String> leaders = Page.of("how-to/leaders.md").blocks("java");
+        List<String> leaders = Page.of("guide/07-leaders.md").blocks("java");
 
         assertThat(leaders).hasSize(2);
         assertThat(Page.source("StockReport")).endsWith(leaders.get(0));

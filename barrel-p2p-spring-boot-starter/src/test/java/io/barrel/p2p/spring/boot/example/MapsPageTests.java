@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/maps.md and live-properties.md say, with the classes that they show. */
+/** Does what docs/guide/08-maps.md and live-properties.md say, with the classes that they show. */
 @Tag("long")
 class MapsPageTests {
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/maps.md").blocks("java")).containsExactly(Page.source("FeatureFlags"));
+        assertThat(Page.of("guide/08-maps.md").blocks("java")).containsExactly(Page.source("FeatureFlags"));
         assertThat(Page.of("how-to/live-properties.md").blocks("java")).containsExactly(Page.source("Limits"));
     }
 

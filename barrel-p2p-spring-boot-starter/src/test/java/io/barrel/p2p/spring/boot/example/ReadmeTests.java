@@ -32,7 +32,7 @@ class ReadmeTests {
 
         assertThat(readme.blocks("java")).containsExactly(Page.source("Sale"));
         assertThat(readme.commands())
-                .contains(Page.of("getting-started.md").commands().get(0));
+                .contains(Page.of("guide/02-getting-started.md").commands().get(0));
     }
 
     @Test

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/reminders.md says, with the class that it shows. */
+/** Does what docs/guide/06-reminders.md says, with the class that it shows. */
 class RemindersPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.source("Trials"))
-                .endsWith(Page.of("how-to/reminders.md").blocks("java").get(0));
+                .endsWith(Page.of("guide/06-reminders.md").blocks("java").get(0));
     }
 
     @Test

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/schedules.md says, with the class that it shows. */
+/** Does what docs/guide/05-scheduled-jobs.md says, with the class that it shows. */
 @Tag("long")
 class SchedulesPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.source("Billing"))
-                .endsWith(Page.of("how-to/schedules.md").blocks("java").get(0));
+                .endsWith(Page.of("guide/05-scheduled-jobs.md").blocks("java").get(0));
     }
 
     @Test

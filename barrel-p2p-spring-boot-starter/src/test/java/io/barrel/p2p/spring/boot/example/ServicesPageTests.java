@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/services.md says, with the text of the page itself. */
+/** Does what docs/guide/11-services.md says, with the text of the page itself. */
 @Tag("long")
 class ServicesPageTests {
 
-    private static final String PAGE = "how-to/services.md";
+    private static final String PAGE = "guide/11-services.md";
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
@@ -64,7 +64,7 @@ class ServicesPageTests {
 
     @Test
     void wireIsAsTheProtocolShowsIt(@TempDir Path directory) throws IOException {
-        List<String> shown = Page.of("protocol.md").blocks("json").stream()
+        List<String> shown = Page.of("contributing/protocol.md").blocks("json").stream()
                 .filter(block -> block.startsWith("{\"method\""))
                 .flatMap(String::lines)
                 .toList();

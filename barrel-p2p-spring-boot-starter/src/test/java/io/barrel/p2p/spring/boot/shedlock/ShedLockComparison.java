@@ -23,7 +23,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs {@link FiveTasks} with ShedLock's JDBC provider and with ours through the same events, and prints the table of
- * docs/evidence/shedlock.md. A measurement of some seven minutes, which the build does not run.
+ * benchmarks/evidence/shedlock.md. A measurement of some seven minutes, which the build does not run.
  */
 class ShedLockComparison {
 

@@ -6,7 +6,9 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/** Writes and reads the length-prefixed fields of the bridge's messages (docs/protocol.md, STOMP bridge). */
+/**
+ * Writes and reads the length-prefixed fields of the bridge's messages (docs/contributing/protocol.md, STOMP bridge).
+ */
 final class Fields {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Measures the starter and db-scheduler on one PostgreSQL, and prints the tables of docs/evidence/database.md. A
+ * Measures the starter and db-scheduler on one PostgreSQL, and prints the tables of benchmarks/evidence/database.md. A
  * measurement of some nine minutes, which the build does not run; {@code -Dcomparison.short=true} only shows that it
  * works.
  */
