@@ -14,7 +14,7 @@ assert project.libraries(example) == project.libraries(project.maven(project.fol
 // The lines for Spring Boot 4.0 keep that version.
 def lines = project.gradleBlock('reference/compatibility.md')
 def version = (lines =~ /spring-boot-dependencies:([\d.]+)/)[0][1]
-def olderScript = script.replaceFirst(/version "[\d.]+"/, "version \"$version\"").replaceAll(/.*(BOM_COORDINATES|io.barrel.p2p).*/, '') + lines
+def olderScript = script.replaceFirst(/version "[\d.]+"/, "version \"$version\"").replaceAll(/.*BOM_COORDINATES.*/, '') + lines
 def older = project.gradle(project.folder('older', sources + ['build.gradle.kts': olderScript]))
 assert project.libraries(older).findAll { it.startsWith('spring-boot') }.collect { it.find(/[\d.]+(?=\.jar)/) }.toSet() == [version].toSet()
 
@@ -23,6 +23,7 @@ project.run([example, older]) { nodes -> nodes*.awaitLog(' says hello') }
 
 // The core alone, where no bill of materials aligns the versions of Netty.
 def coreScript = script.replaceAll(/.*implementation\(.*(springframework|netty-quic).*/, '').replace('barrel-p2p-spring-boot-starter', 'barrel-p2p-core')
+        .replaceFirst(/ \{ exclude.*/, '')
 def core = project.gradle(project.folder('core', project.sources('oldest-versions-core') + ['build.gradle.kts': coreScript]))
 assert project.libraries(core).count { it.startsWith('netty-incubator-codec-native-quic') } == 5
 assert !project.libraries(core).any { it ==~ /netty-.*-4\.1\..*|protobuf-.*/ }

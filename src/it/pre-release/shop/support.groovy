@@ -132,6 +132,7 @@ class Project {
         def small = tool(folder('small', sources('shop') + [(buildFile): recipe]))
         println "The jar has $base bytes. The starter adds ${whole.length() - base}, and ${small.length() - base} for one platform."
 
+        assert whole.length() - base <= 44_000_000
         assert small.length() - base <= 22_000_000
         assert !libraries(small).any { it.contains('incubator') }
         assert classPath(small).findAll { it ==~ /.+\.(so|dll|dylib|jnilib)/ }.sort() == [

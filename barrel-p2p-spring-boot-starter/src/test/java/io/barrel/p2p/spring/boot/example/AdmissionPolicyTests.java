@@ -21,11 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/admission-policy.md says, with the text of the page itself. */
+/** Does what docs/how-to/authentication.md says of admission policies, with the text of the page itself. */
 @Tag("long")
 class AdmissionPolicyTests {
 
-    private static final String PAGE = "how-to/admission-policy.md";
+    private static final String PAGE = "how-to/authentication.md";
 
     @Test
     void policyIsTheOneThatIsCompiledHere() throws IOException {
@@ -82,7 +82,7 @@ class AdmissionPolicyTests {
     /** The one line the page sets. */
     private static String property() throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(Page.of(PAGE).blocks("properties").get(0)));
+        properties.load(new StringReader(Page.of(PAGE).section("Admission policies").blocks("properties").get(0)));
         assertThat(properties).containsOnlyKeys("barrel.p2p.metadata.region");
         return "barrel.p2p.metadata.region=" + properties.getProperty("barrel.p2p.metadata.region");
     }

@@ -29,7 +29,7 @@ class BackupPageTests {
         String lines = page.blocks("text").get(0);
         try (NodeApplication node = NodeApplication.start(
                 directory.resolve("data"),
-                page.blocks("properties").get(0).lines().toArray(String[]::new))) {
+                "management.endpoint.p2p.access=unrestricted")) {
             node.node()
                     .synchronization()
                     .whenSynchronized()

@@ -37,14 +37,6 @@ class BroadcastsPageTests {
     }
 
     @Test
-    void everyReasonOfAPeerDownIsExplained() throws IOException {
-        List<String> reasons = Stream.of(DownReason.values()).map(Enum::name).toList();
-
-        assertThat(Page.of("how-to/members.md").column("Neighbours: `PeerUp` and `PeerDown`", 0))
-                .containsExactlyInAnyOrderElementsOf(reasons);
-    }
-
-    @Test
     @Tag("long")
     void priceSetOnOneNodeIsOnAllAndALeaveIsReported(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication one = run(directory.resolve("one"))) {

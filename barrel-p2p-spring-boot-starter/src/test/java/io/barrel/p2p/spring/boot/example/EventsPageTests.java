@@ -14,6 +14,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import io.barrel.p2p.event.KeyRotated;
+import org.springframework.objenesis.SpringObjenesis;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
@@ -26,8 +29,8 @@ class EventsPageTests {
     void everyEventIsListedWithItsFields() throws IOException {
         Map<String, List<String>> listed = new TreeMap<>();
         for (List<String> row : Page.of("reference/events.md").rows("Events")) {
-            assertThat(row.get(2)).as(row.get(0)).isNotBlank();
-            listed.put(Page.code(row.get(0)).get(0), Page.code(row.get(1)));
+            assertThat(row.get(3)).as(row.get(0)).isNotBlank();
+            listed.put(Page.code(row.get(0)).get(0), Page.code(row.get(2)));
         }
         Map<String, List<String>> events = new TreeMap<>();
         for (Class<?> event : events()) {
@@ -40,6 +43,23 @@ class EventsPageTests {
         }
 
         assertThat(listed).isEqualTo(events);
+    }
+
+    @Test
+    void everyEventIsListedWithItsTypesAtTheEndpoint() throws IOException {
+        Map<String, List<String>> listed = new TreeMap<>();
+        for (List<String> row : Page.of("reference/events.md").rows("Events")) {
+            listed.put(Page.code(row.get(0)).get(0), Page.code(row.get(1)));
+        }
+        Map<String, List<String>> types = new TreeMap<>();
+        for (Class<?> event : events()) {
+            NodeEvent blank = (NodeEvent) new SpringObjenesis().newInstance(event);
+            types.put(event.getSimpleName(), List.of(blank.word()));
+        }
+        // The one event whose type depends on a field.
+        types.put("KeyRotated", Stream.of(false, true).map(rollback -> new KeyRotated(KeyRotated.Kind.IDENTITY, "cafe", rollback).word()).toList());
+
+        assertThat(listed).isEqualTo(types);
     }
 
     /** A listener for {@code P2pEvent} misses the others, so the page must keep them apart. */

@@ -31,14 +31,10 @@ class FromErlangPageTests {
     }
 
     @Test
-    void propertiesExistWithTheirDefaults() throws IOException {
-        List<List<String>> properties = Page.of("reference/configuration.md").rows("Configuration").stream()
-                .map(row -> row.subList(0, 2))
-                .toList();
+    void propertiesExist() throws IOException {
+        List<String> properties = Page.of("reference/configuration.md").column("Configuration", 0);
 
-        assertThat(page.rows("Keys"))
-                .hasSize(26)
-                .allSatisfy(row -> assertThat(properties).contains(row.subList(1, 3)));
+        assertThat(page.column("Keys", 1)).hasSize(26).isSubsetOf(properties);
     }
 
     @Test

@@ -16,6 +16,9 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every link within the project leads somewhere, and every page is in the index. */
 class LinksInPagesTests {
@@ -23,6 +26,8 @@ class LinksInPagesTests {
     private static final String INDEX = "docs/README.md";
     private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)\\s]+)\\)");
     private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
+    private static final Pattern PAGE_IN_SOURCE = Pattern.compile("\\b(docs|benchmarks)/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(java|proto|js|json|ya?ml)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
     private static SortedMap<String, Page> pages;
@@ -48,6 +53,24 @@ class LinksInPagesTests {
         assertThat(broken).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"barrel-p2p-core/src/main", "barrel-p2p-spring-boot-starter/src/main", "deploy"})
+    void pagesThatMessagesAndCommentsNameExist(String directory) throws IOException {
+        Set<String> named = new HashSet<>();
+        try (Stream<Path> files = Files.walk(Page.PROJECT.resolve(directory))) {
+            for (Path file : files.filter(path -> Files.isRegularFile(path) && SOURCE.matcher(path.toString()).matches()).toList()) {
+                PAGE_IN_SOURCE.matcher(Files.readString(file)).results().forEach(link -> named.add(link.group()));
+            }
+        }
+
+        assertThat(named).isNotEmpty().allSatisfy(link -> assertThat(exists("README.md", link)).as(link).isTrue());
+    }
+
+    @Test
+    void pagesThatReleasedMessagesAndAlertsNameKeepTheirPaths() {
+        assertThat(pages).containsKeys("docs/how-to/backup.md", "docs/how-to/console.md", "docs/how-to/monitoring.md", "docs/how-to/secure-the-endpoint.md", "docs/reference/errors.md", "docs/reference/metrics.md", "docs/upgrading.md");
+    }
+
     @Test
     void everyPageIsInTheIndex() throws IOException {
         Set<String> listed = new HashSet<>();
@@ -55,7 +78,7 @@ class LinksInPagesTests {
 
         assertThat(listed)
                 .containsAll(pages.keySet().stream()
-                        .filter(page -> page.startsWith("docs/") && !page.equals(INDEX))
+                        .filter(page -> page.matches("(docs|benchmarks)/.*") && !page.equals(INDEX))
                         .toList());
     }
 

@@ -21,7 +21,7 @@ record Page(String text) {
     private static final Path SOURCES = Path.of("src/test/java/io/barrel/p2p/spring/boot/example");
     private static final Path DOCS = PROJECT.resolve("docs");
     private static final List<String> BESIDE =
-            List.of("README.md", "ARCHITECTURE.md", "SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md");
+            List.of("README.md", "ARCHITECTURE.md", "SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md", "benchmarks/README.md", "deploy/README.md");
     private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
 
     /** The page of that name below {@code docs}. */
@@ -32,8 +32,8 @@ record Page(String text) {
     /** Every page for users and contributors, by its path from the directory of the project. */
     static SortedMap<String, Page> all() throws IOException {
         SortedMap<String, Page> pages = new TreeMap<>();
-        try (Stream<Path> docs = Files.walk(DOCS)) {
-            Stream<Path> files = Stream.concat(BESIDE.stream().map(PROJECT::resolve), docs);
+        try (Stream<Path> docs = Files.walk(DOCS); Stream<Path> evidence = Files.list(PROJECT.resolve("benchmarks/evidence"))) {
+            Stream<Path> files = Stream.concat(BESIDE.stream().map(PROJECT::resolve), Stream.concat(docs, evidence));
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".md")).toList()) {
                 pages.put(PROJECT.relativize(file).toString().replace('\\', '/'), new Page(Files.readString(file)));
@@ -77,8 +77,8 @@ record Page(String text) {
         return text.replaceAll("(?ms)^ *```.*?^ *```$", "");
     }
 
-    /** The rows of the tables below a heading, up to the next of its level or above, by cell and without the head. */
-    List<List<String>> rows(String heading) {
+    /** What stands below a heading, up to the next of its level or above. */
+    Page section(String heading) {
         Matcher begin =
                 Pattern.compile("(?m)^(#+) " + Pattern.quote(heading) + "$").matcher(text);
         if (!begin.find()) {
@@ -86,9 +86,13 @@ record Page(String text) {
         }
         Matcher end =
                 Pattern.compile("(?m)^#{1," + begin.group(1).length() + "} ").matcher(text);
-        String section = text.substring(begin.end(), end.find(begin.end()) ? end.start() : text.length());
+        return new Page(text.substring(begin.end(), end.find(begin.end()) ? end.start() : text.length()));
+    }
+
+    /** The rows of the tables in a section, by cell and without the head. */
+    List<List<String>> rows(String heading) {
         return Pattern.compile("(?m)^\\|(?: *:?-+:? *\\|)+\n((?:\\|.*\\|(?:\n|\\z))*)")
-                .matcher(section)
+                .matcher(section(heading).text())
                 .results()
                 .map(table -> table.group(1))
                 .flatMap(String::lines)

@@ -35,6 +35,13 @@ class ReadmeTests {
                 .contains(Page.of("guide/02-getting-started.md").commands().get(0));
     }
 
+    /** Getting started is built and run, and its jar is measured. */
+    @Test
+    void dependenciesAreThoseOfGettingStarted() throws IOException {
+        assertThat(Page.of("guide/02-getting-started.md").blocks("xml").get(0))
+                .containsIgnoringWhitespaces(Page.of("../README.md").blocks("xml").get(0));
+    }
+
     @Test
     void oneRunOfTheJobEvictsAndBroadcastsOnBothNodes(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication one = start(directory.resolve("one"), "");

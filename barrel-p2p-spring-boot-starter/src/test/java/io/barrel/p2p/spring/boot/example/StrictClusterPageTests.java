@@ -18,14 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs every command of docs/how-to/strict-cluster.md, in the order of the page, against two nodes. */
+/**
+ * Runs the commands for strict clusters and revocation in docs/how-to/authentication.md, in order, against two nodes.
+ */
 @Tag("long")
 class StrictClusterPageTests {
 
     private final Page page;
 
     StrictClusterPageTests() throws IOException {
-        page = Page.of("how-to/strict-cluster.md");
+        Page whole = Page.of("how-to/authentication.md");
+        page = new Page(whole.section("Strict clusters").text() + whole.section("Revoking a node").text());
     }
 
     @Test
