@@ -52,8 +52,8 @@ class ReplicaTrafficTests {
             lines.add(newerThere(entries).csv("one newer at who answers"));
         }
         lines.forEach(System.out::println);
-        Path directory = Path.of(
-                        System.getProperty("evidence.dir", System.getProperty("basedir", ".") + "/../benchmarks/evidence"))
+        Path directory = Path.of(System.getProperty(
+                        "evidence.dir", System.getProperty("basedir", ".") + "/../benchmarks/evidence"))
                 .resolve("replica")
                 .normalize();
         Files.createDirectories(directory);

@@ -82,7 +82,8 @@ class AdmissionPolicyTests {
     /** The one line the page sets. */
     private static String property() throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(Page.of(PAGE).section("Admission policies").blocks("properties").get(0)));
+        properties.load(new StringReader(
+                Page.of(PAGE).section("Admission policies").blocks("properties").get(0)));
         assertThat(properties).containsOnlyKeys("barrel.p2p.metadata.region");
         return "barrel.p2p.metadata.region=" + properties.getProperty("barrel.p2p.metadata.region");
     }

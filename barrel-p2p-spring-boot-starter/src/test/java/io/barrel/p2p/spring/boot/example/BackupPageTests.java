@@ -27,9 +27,8 @@ class BackupPageTests {
         Page page = Page.of("how-to/backup.md");
         Iterator<String> command = page.commands().iterator();
         String lines = page.blocks("text").get(0);
-        try (NodeApplication node = NodeApplication.start(
-                directory.resolve("data"),
-                "management.endpoint.p2p.access=unrestricted")) {
+        try (NodeApplication node =
+                NodeApplication.start(directory.resolve("data"), "management.endpoint.p2p.access=unrestricted")) {
             node.node()
                     .synchronization()
                     .whenSynchronized()

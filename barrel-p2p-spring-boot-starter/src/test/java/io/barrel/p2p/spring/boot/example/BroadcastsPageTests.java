@@ -4,7 +4,6 @@ import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.gossip.Lagged;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.example.PriceBoard.Price;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.event.KeyRotated;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.P2pEvent;
 import java.io.IOException;
@@ -15,11 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import io.barrel.p2p.event.KeyRotated;
-import org.springframework.objenesis.SpringObjenesis;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ClassUtils;
 
 /** Holds docs/reference/events.md against the events there are. */
@@ -57,7 +57,11 @@ class EventsPageTests {
             types.put(event.getSimpleName(), List.of(blank.word()));
         }
         // The one event whose type depends on a field.
-        types.put("KeyRotated", Stream.of(false, true).map(rollback -> new KeyRotated(KeyRotated.Kind.IDENTITY, "cafe", rollback).word()).toList());
+        types.put(
+                "KeyRotated",
+                Stream.of(false, true)
+                        .map(rollback -> new KeyRotated(KeyRotated.Kind.IDENTITY, "cafe", rollback).word())
+                        .toList());
 
         assertThat(listed).isEqualTo(types);
     }

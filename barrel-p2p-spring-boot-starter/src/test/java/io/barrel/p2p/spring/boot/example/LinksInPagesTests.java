@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,17 +58,30 @@ class LinksInPagesTests {
     void pagesThatMessagesAndCommentsNameExist(String directory) throws IOException {
         Set<String> named = new HashSet<>();
         try (Stream<Path> files = Files.walk(Page.PROJECT.resolve(directory))) {
-            for (Path file : files.filter(path -> Files.isRegularFile(path) && SOURCE.matcher(path.toString()).matches()).toList()) {
+            for (Path file : files.filter(path -> Files.isRegularFile(path)
+                            && SOURCE.matcher(path.toString()).matches())
+                    .toList()) {
                 PAGE_IN_SOURCE.matcher(Files.readString(file)).results().forEach(link -> named.add(link.group()));
             }
         }
 
-        assertThat(named).isNotEmpty().allSatisfy(link -> assertThat(exists("README.md", link)).as(link).isTrue());
+        assertThat(named)
+                .isNotEmpty()
+                .allSatisfy(
+                        link -> assertThat(exists("README.md", link)).as(link).isTrue());
     }
 
     @Test
     void pagesThatReleasedMessagesAndAlertsNameKeepTheirPaths() {
-        assertThat(pages).containsKeys("docs/how-to/backup.md", "docs/how-to/console.md", "docs/how-to/monitoring.md", "docs/how-to/secure-the-endpoint.md", "docs/reference/errors.md", "docs/reference/metrics.md", "docs/upgrading.md");
+        assertThat(pages)
+                .containsKeys(
+                        "docs/how-to/backup.md",
+                        "docs/how-to/console.md",
+                        "docs/how-to/monitoring.md",
+                        "docs/how-to/secure-the-endpoint.md",
+                        "docs/reference/errors.md",
+                        "docs/reference/metrics.md",
+                        "docs/upgrading.md");
     }
 
     @Test

@@ -20,8 +20,14 @@ record Page(String text) {
 
     private static final Path SOURCES = Path.of("src/test/java/io/barrel/p2p/spring/boot/example");
     private static final Path DOCS = PROJECT.resolve("docs");
-    private static final List<String> BESIDE =
-            List.of("README.md", "ARCHITECTURE.md", "SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md", "benchmarks/README.md", "deploy/README.md");
+    private static final List<String> BESIDE = List.of(
+            "README.md",
+            "ARCHITECTURE.md",
+            "SECURITY.md",
+            "CONTRIBUTING.md",
+            "CHANGELOG.md",
+            "benchmarks/README.md",
+            "deploy/README.md");
     private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
 
     /** The page of that name below {@code docs}. */
@@ -32,7 +38,8 @@ record Page(String text) {
     /** Every page for users and contributors, by its path from the directory of the project. */
     static SortedMap<String, Page> all() throws IOException {
         SortedMap<String, Page> pages = new TreeMap<>();
-        try (Stream<Path> docs = Files.walk(DOCS); Stream<Path> evidence = Files.list(PROJECT.resolve("benchmarks/evidence"))) {
+        try (Stream<Path> docs = Files.walk(DOCS);
+                Stream<Path> evidence = Files.list(PROJECT.resolve("benchmarks/evidence"))) {
             Stream<Path> files = Stream.concat(BESIDE.stream().map(PROJECT::resolve), Stream.concat(docs, evidence));
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".md")).toList()) {

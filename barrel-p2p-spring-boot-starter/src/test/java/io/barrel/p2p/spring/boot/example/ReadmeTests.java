@@ -39,7 +39,8 @@ class ReadmeTests {
     @Test
     void dependenciesAreThoseOfGettingStarted() throws IOException {
         assertThat(Page.of("guide/02-getting-started.md").blocks("xml").get(0))
-                .containsIgnoringWhitespaces(Page.of("../README.md").blocks("xml").get(0));
+                .containsIgnoringWhitespaces(
+                        Page.of("../README.md").blocks("xml").get(0));
     }
 
     @Test

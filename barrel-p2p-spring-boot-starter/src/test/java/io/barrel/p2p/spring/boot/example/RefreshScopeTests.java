@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
@@ -45,8 +44,10 @@ class RefreshScopeTests {
         try (NodeApplication one = start(directory.resolve("one"), file, "");
                 NodeApplication other = start(directory.resolve("other"), file, one.contact())) {
             DiscoveryClient discovery = one.context.getBean(DiscoveryClient.class);
-            await().atMost(AWAIT_TIMEOUT).until(() -> discovery.getInstances("shop").size() == 2);
-            ReplicatedMap<String, String> properties = one.context.getBean(P2pMaps.class).map("properties", String.class, String.class);
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> discovery.getInstances("shop").size() == 2);
+            ReplicatedMap<String, String> properties =
+                    one.context.getBean(P2pMaps.class).map("properties", String.class, String.class);
             Limits limits = other.context.getBean(Limits.class);
             properties.put("shop.limits.per-order", "30");
             await().atMost(AWAIT_TIMEOUT).until(() -> limits.getPerOrder() == 30);
@@ -60,7 +61,9 @@ class RefreshScopeTests {
 
             Files.writeString(file, "word=three");
             one.context.getBean(P2pTemplate.class).publish("refresh", "now");
-            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(CALLS).filteredOn("refreshed"::equals).hasSize(2));
+            await().atMost(AWAIT_TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(CALLS).filteredOn("refreshed"::equals).hasSize(2));
             assertThatEachMethodSees("three", one, other);
 
             assertThat(discovery.getInstances("shop")).hasSize(2);
@@ -78,17 +81,28 @@ class RefreshScopeTests {
         template.send(peer.name(), "tell", "handler");
         caller.context.getBean(P2pReminders.class).schedule("due", word, Reminder.in(Duration.ZERO), "reminder");
 
-        assertThat(caller.context.getBean(P2pClients.class).client(Desk.class, "desk").word()).isEqualTo(word);
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(CALLS)
-                .contains("job " + word)
-                .filteredOn(call -> !call.startsWith("job "))
-                .containsExactlyInAnyOrder("listener " + word, "listener " + word, "handler " + word, "reminder " + word));
+        assertThat(caller.context
+                        .getBean(P2pClients.class)
+                        .client(Desk.class, "desk")
+                        .word())
+                .isEqualTo(word);
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(CALLS)
+                        .contains("job " + word)
+                        .filteredOn(call -> !call.startsWith("job "))
+                        .containsExactlyInAnyOrder(
+                                "listener " + word, "listener " + word, "handler " + word, "reminder " + word));
     }
 
     private static NodeApplication start(Path data, Path file, String contact) {
-        return NodeApplication.start(WebApplicationType.SERVLET,
-                List.of(Worker.class, Refresher.class, Limits.class, NodeApplication.AllAutoConfigurations.class), data,
-                "spring.application.name=shop", "spring.config.import=" + file.toUri(), "barrel.p2p.map.properties=shop", "barrel.p2p.contact-nodes=" + contact);
+        return NodeApplication.start(
+                WebApplicationType.SERVLET,
+                List.of(Worker.class, Refresher.class, Limits.class, NodeApplication.AllAutoConfigurations.class),
+                data,
+                "spring.application.name=shop",
+                "spring.config.import=" + file.toUri(),
+                "barrel.p2p.map.properties=shop",
+                "barrel.p2p.contact-nodes=" + contact);
     }
 
     interface Desk {

@@ -28,7 +28,8 @@ class StrictClusterPageTests {
 
     StrictClusterPageTests() throws IOException {
         Page whole = Page.of("how-to/authentication.md");
-        page = new Page(whole.section("Strict clusters").text() + whole.section("Revoking a node").text());
+        page = new Page(whole.section("Strict clusters").text()
+                + whole.section("Revoking a node").text());
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.spring.boot.service.P2pService;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -73,9 +72,14 @@ class PausedContextTests {
         context.getBean(P2pTemplate.class).publish("news", "listener");
         context.getBean(P2pReminders.class).schedule("due", id, Reminder.in(Duration.ZERO), "reminder");
 
-        assertThat(context.getBean(P2pClients.class).client(Echo.class, "echo").echo(id)).isEqualTo(id);
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(calls)
-                .containsOnlyOnce("listener", "reminder").contains("leader").filteredOn("job"::equals).hasSizeGreaterThan(1));
+        assertThat(context.getBean(P2pClients.class).client(Echo.class, "echo").echo(id))
+                .isEqualTo(id);
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(calls)
+                        .containsOnlyOnce("listener", "reminder")
+                        .contains("leader")
+                        .filteredOn("job"::equals)
+                        .hasSizeGreaterThan(1));
     }
 
     private static List<String> calls(ApplicationContext context) {
