@@ -132,8 +132,8 @@ class Project {
         def small = tool(folder('small', sources('shop') + [(buildFile): recipe]))
         println "The jar has $base bytes. The starter adds ${whole.length() - base}, and ${small.length() - base} for one platform."
 
-        assert whole.length() - base <= 44_000_000
-        assert small.length() - base <= 22_000_000
+        def stated = (source('docs/how-to/packaging.md').getText('UTF-8') =~ /(\d+) MB/).collect { it[1] as long }
+        assert [whole, small].collect { Math.round((it.length() - base) / 1e6d) } == stated
         assert !libraries(small).any { it.contains('incubator') }
         assert classPath(small).findAll { it ==~ /.+\.(so|dll|dylib|jnilib)/ }.sort() == [
             'META-INF/native/libnetty_quiche42_linux_x86_64.so',
