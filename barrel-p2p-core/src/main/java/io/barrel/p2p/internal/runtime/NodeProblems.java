@@ -136,10 +136,10 @@ final class NodeProblems {
 
     private static String checkNetwork(NodeInfo info) {
         return "Check that the other nodes run, and repair those that crash. If they run, check that"
-                + " no node is short of heap or CPU (node_pausing), that"
                 + " barrel.p2p.contact-nodes or the discovery names their listen ports, and that UDP"
                 + " (not TCP) passes between those and port "
-                + info.self().address().port() + " of this node.";
+                + info.self().address().port()
+                + " of this node. Also check that no node is short of heap or CPU (node_pausing).";
     }
 
     private Stream<Problem> cannotSynchronize(NodeEngine engine) {

@@ -159,7 +159,7 @@
   properties: 'barrel.p2p.contact-nodes=10.0.0.1:8080'
   works: members() == 2
   cause: '10.0.0.1:8080: nothing answered'
-  advice: names their listen ports
+  advice: If they run, check that barrel.p2p.contact-nodes or the discovery names their listen ports
   fix:
     ':8080': ':9100'
 
