@@ -18,6 +18,8 @@ import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +53,10 @@ public final class Leases implements Capability {
     private final ArbiterCalls arbiter;
     private final Set<LeaseKeeper> keepers = ConcurrentHashMap.newKeySet();
     private final Map<LeaseRequest, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
-    private final Map<String, Long> reportedAt = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
+
+    /** When the event of each unavailable lease was published, the oldest first. Guarded by itself. */
+    private final Map<String, Long> reportedAt = new LinkedHashMap<>();
 
     /** For each exclusive group, a node that takes part in it without a lease. */
     private final Map<String, NodeId> withoutLease = new ConcurrentHashMap<>();
@@ -239,29 +243,43 @@ public final class Leases implements Capability {
             return;
         }
         problems.record(problem);
-        long now = node.now();
-        reportedAt.values().removeIf(at -> now - at >= REPORT_INTERVAL_MILLIS);
-        if (reportedAt.putIfAbsent(name, now) == null) {
+        if (pollEventDue(node, name)) {
             node.publishEvent(new LeaseUnavailable(name, cause));
+        }
+    }
+
+    /** Whether no event of that lease was published lately. Notes that one is published now. */
+    private boolean pollEventDue(LeasePort node, String name) {
+        synchronized (reportedAt) {
+            long now = node.now();
+            Iterator<Long> oldest = reportedAt.values().iterator();
+            while (oldest.hasNext() && now - oldest.next() >= REPORT_INTERVAL_MILLIS) {
+                oldest.remove();
+            }
+            return reportedAt.putIfAbsent(name, now) == null;
         }
     }
 
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof MixedGuarantees mixed) {
-            withoutLease.compute(mixed.group(), (group, before) -> mixed.bestEffort());
-            mixedGuarantees().forEach(problems::found);
+            NodeId other = withoutLease.compute(mixed.group(), (group, before) -> mixed.bestEffort());
+            if (other != null) {
+                problems.found(mixedGuarantee(mixed.group(), other));
+            }
         }
     }
 
     private Stream<Problem> mixedGuarantees() {
+        return withoutLease.entrySet().stream().map(group -> mixedGuarantee(group.getKey(), group.getValue()));
+    }
+
+    private Problem mixedGuarantee(String group, NodeId other) {
         String setting = config.always() ? "barrel.p2p.jdbc.lease.always" : "the guarantee EXCLUSIVE";
-        return withoutLease.entrySet().stream()
-                .map(group -> ProblemCode.GUARANTEE_WEAKENED.warning(
-                        group.getKey(),
-                        group.getKey() + " is not exclusive while " + group.getValue()
-                                + " takes part without a lease, so it may have two holders.",
-                        "Finish the rolling update, or set " + setting + " there too."));
+        return ProblemCode.GUARANTEE_WEAKENED.warning(
+                group,
+                group + " is not exclusive while " + other + " takes part without a lease, so it may have two holders.",
+                "Finish the rolling update, or set " + setting + " there too.");
     }
 
     @Override
@@ -288,7 +306,9 @@ public final class Leases implements Capability {
     public void onStopped() {
         List.copyOf(keepers).forEach(LeaseKeeper::close);
         arbiter.onStopped();
-        reportedAt.clear();
+        synchronized (reportedAt) {
+            reportedAt.clear();
+        }
         givenUp.clear();
         withoutLease.clear();
         leaving = false;
