@@ -7,7 +7,6 @@ import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +78,9 @@ final class LockElections {
         if (!has(name) && coordinator.node() != null && candidates(name).isEmpty()) {
             coordinator.enter();
             names.put(name, new ElectionState());
-            opening.put(name, new CoordinatorRequest(context, name));
-            advance();
+            CoordinatorRequest request = new CoordinatorRequest(context, name);
+            opening.put(name, request);
+            advance(name, request);
         } else if (!opening.containsKey(name)) {
             enter(name);
         }
@@ -92,22 +92,32 @@ final class LockElections {
         if (has(name) || names.size() < MAX_NAMES) {
             return true;
         }
-        Optional<String> spare = names.entrySet().stream()
-                .filter(state -> !isInUse.test(state.getKey()))
-                .min(Comparator.<Map.Entry<String, ElectionState>, Boolean>comparing(
-                                state -> isHeld.test(state.getKey()))
-                        .thenComparingLong(state -> state.getValue().retainedUntil))
-                .map(Map.Entry::getKey);
+        Optional<String> spare = firstToLapse(isInUse.or(isHeld)).or(() -> firstToLapse(isInUse));
         spare.ifPresent(this::quit);
         return spare.isPresent();
     }
 
+    /** The name that is retained least long, of those that are not needed. Tests only names that may be the one. */
+    private Optional<String> firstToLapse(Predicate<String> isNeeded) {
+        String first = null;
+        long until = Long.MAX_VALUE;
+        for (Map.Entry<String, ElectionState> entry : names.entrySet()) {
+            if (entry.getValue().retainedUntil < until && !isNeeded.test(entry.getKey())) {
+                first = entry.getKey();
+                until = entry.getValue().retainedUntil;
+            }
+        }
+        return Optional.ofNullable(first);
+    }
+
     /** Campaigns for the names that have a leader now, or that the coordinator does not open. */
     void advance() {
-        for (Map.Entry<String, CoordinatorRequest> entry : List.copyOf(opening.entrySet())) {
-            if (leader(entry.getKey()) != null || !entry.getValue().advance(coordinator.node())) {
-                enterIfPossible(entry.getKey());
-            }
+        List.copyOf(opening.entrySet()).forEach(entry -> advance(entry.getKey(), entry.getValue()));
+    }
+
+    private void advance(String name, CoordinatorRequest request) {
+        if (leader(name) != null || !request.advance(coordinator.node())) {
+            enterIfPossible(name);
         }
     }
 

@@ -102,8 +102,7 @@ final class LockMachine {
             case ACQUIRE, EXTEND, RELEASE, FREE -> arbiter.decide(from, request, reply);
             case READ -> reply.accept(LockReply.of(Outcome.DONE, table.timed(request.name(), request.scope())));
             case TAKE_OVER -> reply.accept(LockReply.of(Outcome.DONE, requests.onTakeOver(from, request)));
-            case OPEN ->
-                reply.accept(LockReply.of(elections.open(request.name(), request.scope(), requests.names()::contains)));
+            case OPEN -> reply.accept(LockReply.of(elections.open(request.name(), request.scope(), requests::isInUse)));
             case CONFLICT -> {
                 conflicts.report(request.name(), request.scope());
                 reply.accept(LockReply.of(Outcome.DONE));
@@ -130,7 +129,7 @@ final class LockMachine {
 
     private void maintain() {
         requests.maintain();
-        elections.maintain(requests.names()::contains);
+        elections.maintain(requests::isInUse);
         takeovers.maintain();
         for (String name : elections.names()) {
             arbiter.repair(name);

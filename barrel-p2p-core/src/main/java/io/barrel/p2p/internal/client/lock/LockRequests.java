@@ -8,7 +8,7 @@ import io.barrel.p2p.internal.client.lock.LockRequest.Kind;
 import io.barrel.p2p.internal.client.lock.LockTable.CachedRecord;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.wire.NodeId;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The client side of locks: those that this node requests and holds. Retries until a leader decides. On the loop. */
@@ -37,6 +38,9 @@ final class LockRequests {
     private final Map<Lease, PendingLockRequest> calls = new LinkedHashMap<>();
     private final Set<Lease> held = new LinkedHashSet<>();
 
+    /** The leases that have a call or are held, by name. */
+    private final Map<String, Set<Lease>> inUse = new HashMap<>();
+
     LockRequests(LockContext context, LockElections elections, LockTable table) {
         this.context = context;
         this.elections = elections;
@@ -47,12 +51,11 @@ final class LockRequests {
     /** @param task null unless a scheduler asks */
     void acquire(Lease lease, long atMostMillis, long atLeastMillis, @Nullable String task) {
         String name = lease.name();
-        Set<String> inUse = elections.has(name) ? Set.of() : names();
         if (context.hasLeft()) {
             end(lease, Result.REFUSED);
         } else if (calls.size() >= Locks.MAX_CALLS) {
             fail(lease, Locks.MAX_CALLS + " other requests for locks wait on this node");
-        } else if (!elections.use(name, inUse::contains)) {
+        } else if (!elections.use(name, this::isInUse)) {
             fail(lease, LockElections.MAX_NAMES + " other locks are held on this node");
         } else {
             SchedulerTick tick = task == null ? null : ticks.onRequest(name, task, context.wallMillis());
@@ -105,7 +108,7 @@ final class LockRequests {
                 .map(known -> leases.apply(known.record().token()))
                 .ifPresentOrElse(
                         lease -> {
-                            elections.use(name, names()::contains);
+                            elections.use(name, this::isInUse);
                             begin(new PendingLockRequest(Kind.FREE, lease, 0, 0, null, requestDeadline(), result));
                         },
                         () -> result.accept(Result.REFUSED));
@@ -143,6 +146,7 @@ final class LockRequests {
 
     private void begin(PendingLockRequest call) {
         calls.put(call.lease, call);
+        index(call.lease);
         advance(call);
     }
 
@@ -228,10 +232,12 @@ final class LockRequests {
         calls.remove(lease);
         if (call.kind == Kind.RELEASE) {
             held.remove(lease);
+            index(lease);
             releaseLocally(
                     lease, result, call.result.andThen(done -> lease.end().complete(null)));
             return;
         }
+        index(lease);
         call.result.accept(result);
         if (call.kind == Kind.ACQUIRE && result != Result.DONE) {
             if (call.inDoubt) {
@@ -270,8 +276,8 @@ final class LockRequests {
      * @return the records of that name; a lock that waits for its extension counts as extended
      */
     List<TimedRecord> onTakeOver(NodeId leader, LockRequest request) {
-        List<PendingLockRequest> waiting = calls.values().stream()
-                .filter(call -> call.lease.name().equals(request.name()))
+        List<PendingLockRequest> waiting = inUse.getOrDefault(request.name(), Set.of()).stream()
+                .flatMap(lease -> Stream.ofNullable(calls.get(lease)))
                 .toList();
         waiting.stream().filter(call -> !leader.equals(call.target)).forEach(PendingLockRequest::markInDoubt);
         return table.timed(request.name(), request.scope()).stream()
@@ -289,17 +295,28 @@ final class LockRequests {
         for (Lease lease : List.copyOf(held)) {
             if (remaining(lease) == 0 && !calls.containsKey(lease)) {
                 held.remove(lease);
+                index(lease);
                 lease.end().complete(null);
             }
         }
     }
 
-    /** The names that this node holds or asks for. */
-    Set<String> names() {
-        Set<String> names = new HashSet<>();
-        calls.keySet().forEach(lease -> names.add(lease.name()));
-        held.forEach(lease -> names.add(lease.name()));
-        return names;
+    /** Brings {@link #inUse} up to date, after a lease has entered or left {@link #calls} or {@link #held}. */
+    private void index(Lease lease) {
+        Set<Lease> leases = inUse.computeIfAbsent(lease.name(), name -> new LinkedHashSet<>());
+        if (calls.containsKey(lease) || held.contains(lease)) {
+            leases.add(lease);
+        } else {
+            leases.remove(lease);
+        }
+        if (leases.isEmpty()) {
+            inUse.remove(lease.name());
+        }
+    }
+
+    /** Whether this node holds or asks for the lock of a name. */
+    boolean isInUse(String name) {
+        return inUse.containsKey(name);
     }
 
     boolean isWaiting() {
