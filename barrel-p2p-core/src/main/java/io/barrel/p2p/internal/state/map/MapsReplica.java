@@ -31,7 +31,6 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +56,9 @@ public final class MapsReplica extends LwwState implements DurableState {
     /** How many expired values one input replaces by tombstones, so that the loop stays responsive. */
     private static final int MAX_ARCHIVED = 1_024;
 
+    /** How many values one input shows or hides because their writer has come or gone, for the same reason. */
+    static final int MAX_REFRESHED = 8_192;
+
     private final StatePorts ports;
     private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final BroadcastCoalescer broadcasts;
@@ -66,7 +68,8 @@ public final class MapsReplica extends LwwState implements DurableState {
     private final DeadlineQueue<ByteString> expiries =
             new DeadlineQueue<>(ByteString.unsignedLexicographicalComparator());
     private final Queue<ByteString> expired = new ArrayDeque<>();
-    private final Map<NodeId, Set<ByteString>> ephemeralKeys = new HashMap<>();
+    private final EphemeralKeys ephemeralKeys;
+    private final Queue<ByteString> outdated = new ArrayDeque<>();
     private final Map<String, Set<ByteString>> changed = new LinkedHashMap<>();
     private long wakeAt = Long.MAX_VALUE;
 
@@ -102,6 +105,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         this.effects = effects;
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, effects::emit);
         this.incarnations = dependencies.incarnations();
+        this.ephemeralKeys = new EphemeralKeys(incarnations);
         this.rules = dependencies.rules();
     }
 
@@ -277,11 +281,7 @@ public final class MapsReplica extends LwwState implements DurableState {
     /** Removes a replaced entry from the indexes. */
     private void unindex(ReplicaEntry before) {
         expiries.remove(before.key());
-        NodeId writer = LwwMap.writer(before);
-        Set<ByteString> keys = ephemeralKeys.get(writer);
-        if (keys != null && keys.remove(before.key()) && keys.isEmpty()) {
-            ephemeralKeys.remove(writer);
-        }
+        ephemeralKeys.remove(LwwMap.writer(before), before.key());
     }
 
     /** Updates the view of a key. */
@@ -316,12 +316,7 @@ public final class MapsReplica extends LwwState implements DurableState {
             }
             expiries.add(entry.key(), value.expiresAt());
         }
-        if (value.incarnation() == 0) {
-            return true;
-        }
-        NodeId writer = LwwMap.writer(entry);
-        ephemeralKeys.computeIfAbsent(writer, node -> new HashSet<>()).add(entry.key());
-        return incarnations.isPresent(writer, value.incarnation());
+        return value.incarnation() == 0 || ephemeralKeys.add(LwwMap.writer(entry), value.incarnation(), entry.key());
     }
 
     private void markChanged(String map, Collection<ByteString> keys) {
@@ -337,13 +332,17 @@ public final class MapsReplica extends LwwState implements DurableState {
     @Override
     protected void onInput(StateInput input, long now) {
         if (input instanceof StateInput.MemberChanged member) {
-            Set.copyOf(ephemeralKeys.getOrDefault(member.node(), Set.of())).forEach(this::refreshView);
+            if (ephemeralKeys.pollOutdated(member.node())) {
+                outdated.addAll(ephemeralKeys.of(member.node()));
+                refreshOutdated();
+            }
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             onNewIncarnation(reincarnated, now);
         } else if (input instanceof StateInput.Leaving) {
             broadcasts.flush();
         } else if (input instanceof StateInput.WakeUp) {
             wakeAt = Long.MAX_VALUE;
+            refreshOutdated();
         } else if (input instanceof ReplicaInput
                 || input instanceof StateInput.Execute
                 || input instanceof StateInput.Notified
@@ -354,10 +353,16 @@ public final class MapsReplica extends LwwState implements DurableState {
         }
         expire(now);
         if (!changed.isEmpty()) {
-            effects.emit(new StateOutput.Notify(new MapNotice(Map.copyOf(changed))));
+            effects.emit(new StateOutput.Notify(new MapNotice(new LinkedHashMap<>(changed))));
             changed.clear();
         }
         scheduleWakeup(now);
+    }
+
+    private void refreshOutdated() {
+        for (int i = 0; i < MAX_REFRESHED && !outdated.isEmpty(); i++) {
+            refreshView(outdated.remove());
+        }
     }
 
     /** Hides expired values, and frees their heap. Their tombstones keep older values from coming back. */
@@ -378,7 +383,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         if (reincarnated.clockSetBack()) {
             rescan();
         }
-        for (ByteString key : Set.copyOf(ephemeralKeys.getOrDefault(ports.self(), Set.of()))) {
+        for (ByteString key : Set.copyOf(ephemeralKeys.of(ports.self()))) {
             Optional.ofNullable(map().get(key))
                     .flatMap(MapEntryCodec::value)
                     .filter(value -> value.incarnation() == former)
@@ -402,7 +407,7 @@ public final class MapsReplica extends LwwState implements DurableState {
     private void scheduleWakeup(long now) {
         long next = broadcasts.flushThrottled(
                 now, ports.members(), ports.hasBacklog().getAsBoolean());
-        long expiry = expired.isEmpty() ? expiries.nextDeadline() : 0;
+        long expiry = expired.isEmpty() && outdated.isEmpty() ? expiries.nextDeadline() : 0;
         if (expiry != Long.MAX_VALUE) {
             long wait = expiry - ports.wallMillis().getAsLong();
             next = Math.min(next, now + Math.max(1, Math.min(wait, MAX_WAIT_MILLIS)));

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.HashPrefix;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
@@ -52,13 +54,25 @@ class MapsReplicaTests {
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final MapsReplica replica;
         int broadcasts;
+        int rosterReads;
 
         Node(String name) {
             this.name = NodeId.of(name);
-            StatePorts ports = statePorts(this.name, INCARNATION, () -> EPOCH + now, roster::get, new Random(1));
+            StatePorts ports = statePorts(this.name, INCARNATION, () -> EPOCH + now, this::liveness, new Random(1));
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new MemberLiveness(INCARNATION, true, false));
+        }
+
+        private @Nullable MemberLiveness liveness(NodeId member) {
+            rosterReads++;
+            return roster.get(member);
+        }
+
+        void putEphemeral(int keys) {
+            for (int i = 0; i < keys; i++) {
+                execute(new MapChange.Put(MAP, bytes("key-" + i), bytes("value"), 0, true, keys));
+            }
         }
 
         void handle(StateInput input) {
@@ -368,6 +382,59 @@ class MapsReplicaTests {
         compare(one, other);
         assertThat(one.get("desk")).isNull();
         assertThat(other.get("desk")).isNull();
+    }
+
+    @Test
+    void suspicionOfAWriterDoesNotVisitItsValues() {
+        one.putEphemeral(100);
+        other.receiveFrom(one);
+        other.rosterReads = 0;
+
+        roster.put(one.name, new MemberLiveness(INCARNATION, true, true));
+        other.handle(new StateInput.MemberChanged(one.name));
+
+        assertThat(other.rosterReads).isOne();
+        assertThat(other.replica.view().size(MAP)).isEqualTo(100);
+    }
+
+    @Test
+    void manyValuesOfADeadWriterAreHiddenInSlicesAndComeBackWithIt() {
+        int keys = 2 * MapsReplica.MAX_REFRESHED + 1;
+        one.putEphemeral(keys);
+        other.receiveFrom(one);
+
+        roster.put(one.name, new MemberLiveness(INCARNATION, false, false));
+        other.handle(new StateInput.MemberChanged(one.name));
+        assertThat(other.notifiedKeys().size()).isEqualTo(MapsReplica.MAX_REFRESHED);
+        assertThat(other.outputs).contains(new StateOutput.ScheduleWakeUp(1));
+        advance(Duration.ofMillis(1));
+        assertThat(other.replica.view().size(MAP)).isOne();
+
+        roster.put(one.name, new MemberLiveness(INCARNATION, true, false));
+        other.handle(new StateInput.MemberChanged(one.name));
+        advance(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
+        assertThat(other.replica.view().size(MAP)).isEqualTo(keys);
+    }
+
+    @Test
+    void fetchPassesOverManyClearedEntriesInSeveralReplies() {
+        one.putEphemeral(20_000);
+        now++;
+        one.execute(new MapChange.Clear(MAP));
+        one.put("kept", "1");
+
+        ReplicaMessage.Range all = new ReplicaMessage.Range(HashPrefix.ROOT, List.of());
+        one.handle(new ReplicaInput.Received(
+                other.name, new ReplicaMessage.Fetch(1, List.of(all), ByteString.EMPTY), null));
+
+        assertThat(one.sent().message(ReplicaEnvelope.class).message())
+                .isInstanceOfSatisfying(
+                        ReplicaMessage.Entries.class,
+                        reply -> assertThat(reply.finished()).isZero());
+        compare(other, one);
+        assertThat(other.get("kept")).isEqualTo("1");
+        assertThat(other.replica.map().replica().size()).isEqualTo(2);
     }
 
     @Test
