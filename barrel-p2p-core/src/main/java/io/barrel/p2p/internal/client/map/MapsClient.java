@@ -25,11 +25,12 @@ import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -50,6 +51,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private final FailureReporter failures;
     private final DelayScheduler retries = new DelayScheduler("barrel-p2p-map-retries");
     private final List<MapListenerDispatcher<?, ?>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<String, List<MapListenerDispatcher<?, ?>>> listenersByMap = new ConcurrentHashMap<>();
     private final UnreadableEntries unreadable = new UnreadableEntries();
     private final PendingWrites<ByteString, ByteString> pending = new PendingWrites<>();
     private final PendingWrites<Object, ByteString> pendingForms = new PendingWrites<>();
@@ -184,9 +186,16 @@ public final class MapsClient implements ReplicatedMaps, Capability {
             MapClient<K, V> map, MapListenerDispatcher.@Nullable OneKey<K> only, MapListener<K, V> listener) {
         MapListenerDispatcher<K, V> listening = new MapListenerDispatcher<>(map, only, listener, executor, this::retry);
         listeners.add(listening);
+        listenersByMap.compute(map.name(), (name, known) -> {
+            List<MapListenerDispatcher<?, ?>> ofMap = known == null ? new CopyOnWriteArrayList<>() : known;
+            ofMap.add(listening);
+            return ofMap;
+        });
         running().ifPresent(view -> listening.notifyOf(view.keys(map.name())));
         return () -> {
             listeners.remove(listening);
+            listenersByMap.computeIfPresent(
+                    map.name(), (name, ofMap) -> ofMap.remove(listening) && ofMap.isEmpty() ? null : ofMap);
             listening.close();
         };
     }
@@ -238,12 +247,11 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof MapNotice mapNotice) {
-            for (MapListenerDispatcher<?, ?> listening : listeners) {
-                Collection<ByteString> keys = mapNotice.changed().get(listening.map());
-                if (keys != null) {
+            mapNotice.changed().forEach((map, keys) -> {
+                for (MapListenerDispatcher<?, ?> listening : listenersByMap.getOrDefault(map, List.of())) {
                     listening.notifyOf(keys);
                 }
-            }
+            });
         }
     }
 
