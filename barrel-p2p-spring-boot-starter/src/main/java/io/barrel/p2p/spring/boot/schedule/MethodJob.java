@@ -13,8 +13,12 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 
-/** The job of a {@link P2pScheduled} or {@link ReminderListener} method. Needs no spring-tx or spring-jdbc. */
-record MethodJob(AnnotatedMethod method, Job delegate) implements Job {
+/**
+ * The job of a {@link P2pScheduled} or {@link ReminderListener} method. Needs no spring-tx or spring-jdbc.
+ *
+ * @param publishLimit tells the node of the limit on its runs, if it has one; run before the node is given the job
+ */
+record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) implements Job {
 
     /**
      * The job that calls a method, and throws what it throws.
@@ -22,11 +26,11 @@ record MethodJob(AnnotatedMethod method, Job delegate) implements Job {
      * @param limit applies the admission to its job or topic
      * @throws InvalidMethodException if it cannot run exactly once, and is to
      */
-    static Job of(
+    static MethodJob of(
             AnnotatedMethod method, BeanMethod<Occurrence> bound, boolean exactlyOnce, Consumer<RunAdmission> limit) {
         Job job = occurrence -> call(bound, occurrence);
         if (!exactlyOnce) {
-            return new MethodJob(method, job);
+            return new MethodJob(method, job, () -> {});
         }
         if (KotlinDetector.isSuspendingFunction(method.method())) {
             throw method.invalid(
@@ -37,7 +41,7 @@ record MethodJob(AnnotatedMethod method, Job delegate) implements Job {
         RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
         Job once = new ExactlyOnceJob(job, records, admission, RunTransaction.of(method, records.dataSource()));
         limit.accept(admission);
-        return new MethodJob(method, once);
+        return new MethodJob(method, once, admission::publishAdded);
     }
 
     @Override

@@ -84,6 +84,7 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled>
     }
 
     private Subscription declare(ScheduledMethod job) {
+        job.job().publishLimit().run();
         try {
             return schedules.get().schedule(job.name(), job.recurrence(), job.options(), job.job())::close;
         } catch (InvalidConfigurationException e) {

@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.schedule;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.schedule.HandlerOptions;
-import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RetryBackoff;
@@ -42,7 +41,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
 
     private record Handler(
             BeanMethod<Occurrence> method,
-            Job job,
+            MethodJob job,
             HandlerOptions options,
             @Nullable ConvertedPayload payload) {}
 
@@ -72,7 +71,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.");
             }
             BeanMethod<Occurrence> bound = method.bind(arguments.of(method));
-            Job job = MethodJob.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
+            MethodJob job = MethodJob.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
             HandlerOptions options = new TaskAttributes(method).options(annotation);
             Handler other = methods.putIfAbsent(topic, new Handler(bound, job, options, arguments.payloadOf(method)));
             if (other != null) {
@@ -105,7 +104,8 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
     }
 
     private Subscription handle(String topic, Handler handler) {
-        Job job = handler.job();
+        MethodJob job = handler.job();
+        job.publishLimit().run();
         HandlerOptions options = handler.options();
         Duration timeout = options.timeout();
         try {

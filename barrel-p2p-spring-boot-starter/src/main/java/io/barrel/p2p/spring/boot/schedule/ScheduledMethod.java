@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.schedule;
 import static io.barrel.p2p.spring.boot.schedule.TaskAttributes.duration;
 
 import io.barrel.p2p.internal.state.task.FixedDelay;
-import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Occurrence;
@@ -31,7 +30,12 @@ import org.springframework.util.ClassUtils;
  * @param job calls the method
  */
 record ScheduledMethod(
-        String name, Recurrence recurrence, JobOptions options, BeanMethod<Occurrence> method, String target, Job job) {
+        String name,
+        Recurrence recurrence,
+        JobOptions options,
+        BeanMethod<Occurrence> method,
+        String target,
+        MethodJob job) {
 
     private static final String WHEN = "Set either cron and zone, or fixedRate, or fixedDelay.";
     private static final String ZONE =

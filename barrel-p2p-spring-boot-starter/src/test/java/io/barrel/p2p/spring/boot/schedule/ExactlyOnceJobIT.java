@@ -72,6 +72,7 @@ class ExactlyOnceJobIT {
             records = new RunRecords(database, Scope.NONE, Duration.ofDays(1));
             admission = new RunAdmission(records, null, limit -> limits.add(limit.max()));
             admission.limitTopic("t");
+            admission.publishAdded();
             open.add(0, admission);
             transaction = new RunTransaction(new JdbcTransactionManager(source), TransactionDefinition.withDefaults());
         }
@@ -271,6 +272,7 @@ class ExactlyOnceJobIT {
             }
         });
         app.admission.limitJob("report");
+        app.admission.publishAdded();
 
         assertThat(app.limits).containsOnly(2);
         assertThat(output).containsOnlyOnce("barrel.p2p.jdbc.exactly-once.max-concurrent-runs");
@@ -304,6 +306,7 @@ class ExactlyOnceJobIT {
         List<Integer> limits = new ArrayList<>();
         try (RunAdmission admission = new RunAdmission(records, configured, limit -> limits.add(limit.max()))) {
             admission.limitTopic("t");
+            admission.publishAdded();
         }
         return limits.get(0);
     }

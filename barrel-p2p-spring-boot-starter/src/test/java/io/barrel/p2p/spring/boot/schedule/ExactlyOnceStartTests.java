@@ -2,12 +2,18 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pJdbcAutoConfiguration;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -18,13 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
-/** What stops the start of an application with exactlyOnce. */
+/** The start of an application with exactlyOnce, and what stops it. */
 class ExactlyOnceStartTests {
 
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
@@ -123,6 +130,29 @@ class ExactlyOnceStartTests {
                 "does not use the transaction manager");
         withArchive(withManager(application(Plain.class), "orders"), true)
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Several {
+        @ReminderListener(topic = "t", exactlyOnce = true)
+        @P2pScheduled(name = "j", fixedRate = "1h", exactlyOnce = true)
+        void one() {}
+
+        @ReminderListener(topic = "u", exactlyOnce = true)
+        @P2pScheduled(name = "k", fixedRate = "1h", exactlyOnce = true)
+        void other() {}
+    }
+
+    @Test
+    void nodeIsGivenOneLimitForAllMethods() {
+        List<RunLimit> limits = new ArrayList<>();
+        withManager(application(Several.class), "orders")
+                .withInitializer(context -> ((GenericApplicationContext) context)
+                        .registerBean(
+                                RunAdmission.class,
+                                () -> new RunAdmission(context.getBean(RunRecords.class), 3, limits::add),
+                                definition -> definition.setPrimary(true)))
+                .run(context ->
+                        assertThat(limits).containsExactly(new RunLimit(Set.of("j", "k"), Set.of("t", "u"), 3)));
     }
 
     private ApplicationContextRunner application(Class<?> bean) {

@@ -57,6 +57,7 @@ public final class RunAdmission implements AutoCloseable {
     private final Set<String> topics = new HashSet<>();
     private final Set<Thread> waiting = new HashSet<>();
     private final SingletonSupplier<Integer> maxRuns;
+    private boolean added;
     private boolean closed;
     private volatile @Nullable String failure;
 
@@ -67,14 +68,21 @@ public final class RunAdmission implements AutoCloseable {
         this.node = node;
     }
 
+    /** Limits the runs of a job, from the next {@link #publishAdded} on. */
     public synchronized void limitJob(String job) {
-        jobs.add(job);
-        publish();
+        added |= jobs.add(job);
     }
 
+    /** Limits the runs of a topic, from the next {@link #publishAdded} on. */
     public synchronized void limitTopic(String topic) {
-        topics.add(topic);
-        publish();
+        added |= topics.add(topic);
+    }
+
+    /** Tells the node of all jobs and topics at once, unless it knows them. Must be called before they may run. */
+    public synchronized void publishAdded() {
+        if (added) {
+            publish();
+        }
     }
 
     /** The default limit on runs: at most half of the pool, because a run may take a second connection. */
@@ -131,6 +139,7 @@ public final class RunAdmission implements AutoCloseable {
 
     private void publish() {
         node.accept(new RunLimit(jobs, topics, failure == null && !closed ? maxRuns.obtain() : 0));
+        added = false;
     }
 
     /** Why no run may begin; null if runs may begin. */
