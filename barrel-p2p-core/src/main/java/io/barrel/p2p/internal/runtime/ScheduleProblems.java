@@ -16,7 +16,9 @@ import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the problems of jobs and reminders. A job has one at most: the state in which its meter counts it. */
@@ -125,15 +127,16 @@ final class ScheduleProblems {
     }
 
     private Stream<Problem> unattendedTopics() {
-        return reminders.topics().stream()
-                .filter(topic -> !isHandled(topic)
+        Set<String> topics = reminders.topics();
+        Set<String> handled = topics.stream().filter(this::isHandled).collect(Collectors.toSet());
+        return topics.stream()
+                .filter(topic -> !handled.contains(topic)
                         && isUpToDate()
                         && reminders.status(topic).waiting() > 0)
                 .map(topic -> ProblemCode.REMINDERS_UNATTENDED.advice(
                         topic,
                         "No member handles this topic, so its reminders will not fire"
-                                + EditDistance.suggest(
-                                        topic, reminders.topics().stream().filter(this::isHandled)) + ".",
+                                + EditDistance.suggest(topic, handled.stream()) + ".",
                         "Start a node with a @ReminderListener for it. If the topic is misspelled, cancel its"
                                 + " reminders and schedule them again."));
     }

@@ -496,7 +496,8 @@ public final class RemindersClient implements Reminders, Capability {
             submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null));
             if (topic != null) {
                 topic.failedPlan = new TopicHandler.FailedPlan(request.name(), definition.recurrence(), e);
-                failedRecurrences().forEach(onProblem);
+                topic.problems(request.topic(), view().orElseGet(ReminderView::new))
+                        .forEach(onProblem);
             }
         }
     }
