@@ -8,12 +8,14 @@ import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
@@ -27,7 +29,10 @@ final class LeaderOnlyExecutor implements Drainable {
 
     private final Supplier<LeaderElection> leaders;
     private final Supplier<Stream<Candidacy>> given;
-    private final List<Candidacy> candidacies = new CopyOnWriteArrayList<>();
+
+    /** By election, once for each time that it was entered. The lists are never empty, and are replaced as a whole. */
+    private final Map<String, List<Candidacy>> candidacies = new ConcurrentHashMap<>();
+
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final ElectionWait wait;
     private volatile @Nullable CompletableFuture<Void> finished;
@@ -66,9 +71,9 @@ final class LeaderOnlyExecutor implements Drainable {
                                 CandidacyOptions.builder().guarantee(guarantee).build())
                 : supplied;
         Subscription listening = candidacy.listen(leadership -> interruptFormer());
-        candidacies.add(candidacy);
+        change(election, entered -> entered.add(candidacy));
         return () -> {
-            candidacies.remove(candidacy);
+            change(election, entered -> entered.remove(candidacy));
             listening.close();
             if (supplied == null) {
                 candidacy.close();
@@ -118,12 +123,16 @@ final class LeaderOnlyExecutor implements Drainable {
     }
 
     private @Nullable Candidacy candidacy(String election) {
-        for (Candidacy candidacy : candidacies) {
-            if (candidacy.election().equals(election)) {
-                return candidacy;
-            }
-        }
-        return null;
+        List<Candidacy> entered = candidacies.get(election);
+        return entered == null ? null : entered.get(0);
+    }
+
+    private void change(String election, Consumer<List<Candidacy>> change) {
+        candidacies.compute(election, (name, before) -> {
+            List<Candidacy> after = before == null ? new ArrayList<>() : new ArrayList<>(before);
+            change.accept(after);
+            return after.isEmpty() ? null : after;
+        });
     }
 
     private void interruptFormer() {
