@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A priority queue of distinct items by deadline, in milliseconds of one clock. Not thread-safe. */
 public final class DeadlineQueue<T> {
@@ -54,6 +56,16 @@ public final class DeadlineQueue<T> {
             remove(item.value());
             due.accept(item.value());
         }
+    }
+
+    /** The earliest item that matches; null if there is none. */
+    public @Nullable T first(Predicate<? super T> matches) {
+        for (Item<T> item : order) {
+            if (matches.test(item.value())) {
+                return item.value();
+            }
+        }
+        return null;
     }
 
     /** When the next item is due; {@link Long#MAX_VALUE} if there is none. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from the roster which claims are valid: those whose owner is present in that incarnation. On the loop. */
@@ -24,8 +24,6 @@ final class ClaimLiveness {
     private final BiPredicate<OwnedEntry, Long> belongsToIncarnation;
     private final Map<NodeIncarnation, Long> outdatedUntil = new HashMap<>();
     private long checkedAt;
-
-    private record NodeIncarnation(NodeId node, long incarnation) {}
 
     /**
      * Creates the liveness check for a node.
@@ -67,8 +65,8 @@ final class ClaimLiveness {
     }
 
     /** Forgets the earlier incarnations of a node of which no claim is left. */
-    void prune(NodeId node, LongPredicate hasClaim) {
-        outdatedUntil.keySet().removeIf(key -> key.node().equals(node) && !hasClaim.test(key.incarnation()));
+    void prune(NodeId node, Predicate<NodeIncarnation> hasClaim) {
+        outdatedUntil.keySet().removeIf(key -> key.node().equals(node) && !hasClaim.test(key));
     }
 
     /** The nodes whose claims of an earlier incarnation have ceased to count since the last call. */

@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.replica.OwnedState;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
@@ -20,17 +21,14 @@ import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
+import io.barrel.p2p.internal.state.claim.Participations.Leasing;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -48,11 +46,14 @@ public final class ClaimReplica extends OwnedState {
     /** The loop of a node that holds a seat runs this often, so that a pause is measured more exactly. */
     private static final long HOLDER_HEARTBEAT_MILLIS = 250;
 
+    /** So many seats double the time that the review of a group takes. */
+    private static final int SEATS_PER_COST = 16;
+
     private final Map<String, ClaimGroup> groups = new HashMap<>();
-    private final Map<String, Participation> participations = new TreeMap<>();
-    private final Map<NodeId, Set<String>> byNode = new HashMap<>();
+    private final Participations participations = new Participations();
+    private final ClaimOwners owners = new ClaimOwners();
     private final ClaimLiveness liveness = new ClaimLiveness(this::liveness, this::isOfIncarnation);
-    private final Set<String> changed = new LinkedHashSet<>();
+    private final ReviewQueue changed = new ReviewQueue(this::reviewCost);
     private final ClaimView view;
     private final GroupScopes scopes;
     private final StartupGate startupGate;
@@ -109,28 +110,14 @@ public final class ClaimReplica extends OwnedState {
         String name = GroupScopes.group(entry.name());
         if (value == null) {
             group(name).remove(entry);
+            owners.remove(entry.owner(), entry.name());
         } else {
             Scope sent = ClaimCodec.scope(value);
             group(name).put(entry, ClaimCodec.decode(value), new ScopedParticipant(entry.owner(), sent));
+            owners.put(entry.owner(), entry.name(), entry.incarnation());
         }
-        Set<String> groupNames = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
-        if (value != null) {
-            groupNames.add(entry.name());
-        } else {
-            groupNames.remove(entry.name());
-        }
-        if (groupNames.isEmpty()) {
-            byNode.remove(entry.owner());
-        }
-        liveness.prune(entry.owner(), incarnation -> hasClaim(entry.owner(), incarnation, groupNames));
+        liveness.prune(entry.owner(), owners::hasClaim);
         changed.add(name);
-    }
-
-    /** Whether there still is a claim that a node made in that incarnation. */
-    private boolean hasClaim(NodeId node, long incarnation, Set<String> groupNames) {
-        return groupNames.stream()
-                .map(name -> entryOf(name, node))
-                .anyMatch(entry -> entry != null && entry.incarnation() == incarnation);
     }
 
     /** How many earlier incarnations it remembers. */
@@ -166,17 +153,18 @@ public final class ClaimReplica extends OwnedState {
                 return CommandResult.full(
                         "the cluster cannot hold more claims", CapacityLimit.untilRestart("elections"));
             }
-            participations
-                    .computeIfAbsent(
-                            name,
-                            key -> new Participation(
-                                    name,
-                                    ports().self(),
-                                    ports().clock(),
-                                    this::liveness,
-                                    notice -> output(new StateOutput.Notify(notice)),
-                                    enter.options()))
-                    .enter(enter.options(), enter.checked(), now());
+            Participation entered = participations.get(name);
+            if (entered == null) {
+                entered = new Participation(
+                        name,
+                        ports().self(),
+                        ports().clock(),
+                        this::liveness,
+                        notice -> output(new StateOutput.Notify(notice)),
+                        enter.options());
+            }
+            entered.enter(enter.options(), enter.checked(), now());
+            participations.put(name, entered);
             changed.add(name);
             return CommandResult.DONE;
         }
@@ -218,8 +206,8 @@ public final class ClaimReplica extends OwnedState {
     }
 
     /** Without a neighbour, jobs are not synchronized, so their leases would only hold up the successor. */
-    private boolean followsLease(Participation participation) {
-        return participation.awaitsLease() || (participation.isExclusive() && startupGate.linkedSince() <= now());
+    private boolean followsLease(Leasing leasing) {
+        return leasing == Leasing.SEAT || (leasing == Leasing.WORK && startupGate.linkedSince() <= now());
     }
 
     /** Jobs, reminders and locks decide this for each run. */
@@ -233,23 +221,33 @@ public final class ClaimReplica extends OwnedState {
         return groups.computeIfAbsent(name, key -> new ClaimGroup(ports().self(), scopes.scopeIn(name)));
     }
 
+    /** Elections and shards do not wait behind thousands of jobs, and their views are never behind the seats. */
+    private int reviewCost(String name) {
+        return LeaderEvents.NAMES.matches(name) || ShardEvents.NAMES.matches(name)
+                ? 0
+                : 1 + view.group(name).seats() / SEATS_PER_COST;
+    }
+
+    private void reviewAll() {
+        participations.groups().forEach(changed::addInBulk);
+    }
+
     @Override
     protected void onInput(StateInput input) {
+        changed.onInput(input);
         long wall = ports().wallMillis().getAsLong();
-        participations.forEach((name, participation) -> {
-            if (participation.hasSeats() && !view.isCurrent(followsLease(participation), now(), wall)) {
-                // Others may have taken over.
-                participation.loseAll(LossReason.PAUSED);
-                changed.add(name);
-            }
-        });
+        for (String name : participations.pollWithSeats(kind -> !view.isCurrent(followsLease(kind), now(), wall))) {
+            // Others may have taken over.
+            Objects.requireNonNull(participations.get(name)).loseAll(LossReason.PAUSED);
+            changed.addInBulk(name);
+        }
         view.onPauseHandled();
         if (catchingUp && startupGate.isOpen()) {
             view.onGateOpened(now());
         }
         if (catchingUp != ports().pauses().health().mayBeReplaced(now())) {
             catchingUp = !catchingUp;
-            changed.addAll(participations.keySet());
+            reviewAll();
         }
         if (clockValid
                 == (ports().clockIsWrong().getAsBoolean() || ports().pauses().isInDoubt())) {
@@ -258,7 +256,7 @@ public final class ClaimReplica extends OwnedState {
                 if (!clockValid) {
                     participation.loseAll(LossReason.WRONG_CLOCK);
                 }
-                changed.add(name);
+                changed.addInBulk(name);
             });
         }
         if (defersWork != ports().defersWork().getAsBoolean()) {
@@ -267,13 +265,13 @@ public final class ClaimReplica extends OwnedState {
                 if (isLeftToNonMember(name, participation)) {
                     participation.loseAll(LossReason.OUTBID);
                 }
-                changed.add(name);
+                changed.addInBulk(name);
             });
         }
         dispatch(input);
         if (startupGate.check(completedSyncs(), now())) {
             view.onGateOpened(now());
-            changed.addAll(participations.keySet());
+            reviewAll();
         }
         review();
         scheduleWakeup();
@@ -284,21 +282,28 @@ public final class ClaimReplica extends OwnedState {
             startupGate.onMemberChanged(liveness(member.node()), now());
             reviewGroupsOf(member.node());
         } else if (input instanceof ReplicaInput.NeighbourUp up) {
+            boolean isFirst = startupGate.linkedSince() == Long.MAX_VALUE;
             startupGate.onNeighbourUp(up.peer(), completedSyncs(), now());
-            changed.addAll(participations.keySet());
+            if (isFirst) {
+                reviewAll();
+            }
         } else if (input instanceof ReplicaInput.NeighbourDown down) {
             startupGate.onNeighbourDown(down.peer());
         } else if (input instanceof StateInput.Leaving) {
             startupGate.onLeave();
             participations.forEach((name, participation) -> {
-                participation.handOver(group(name), LossReason.STOPPED, now());
-                changed.add(name);
+                if (participation.hasSeats()) {
+                    participation.handOver(group(name), LossReason.STOPPED, now());
+                    changed.add(name);
+                } else {
+                    changed.addInBulk(name);
+                }
             });
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             if (reincarnated.clockSetBack()) {
                 participations.forEach((name, participation) -> {
                     participation.onClockSetBack();
-                    changed.add(name);
+                    changed.addInBulk(name);
                 });
             }
         } else if (input instanceof SyncInput.Started) {
@@ -326,25 +331,19 @@ public final class ClaimReplica extends OwnedState {
         groups.keySet().stream()
                 .filter(name -> group(name).hasWithdrawn(node))
                 .sorted()
-                .forEach(changed::add);
-        for (String subject : byNode.getOrDefault(node, Set.of())) {
+                .forEach(changed::addInBulk);
+        for (String subject : owners.subjects(node)) {
             String name = GroupScopes.group(subject);
             group(name).reconsider(node);
-            changed.add(name);
+            changed.addInBulk(name);
         }
     }
 
     /** Reviews the groups that have changed or are due, until no further change follows. */
     private void review() {
         liveness.pollExpired(now()).forEach(this::reviewGroupsOf);
-        participations.forEach((name, participation) -> {
-            if (participation.due() <= now()) {
-                changed.add(name);
-            }
-        });
-        while (!changed.isEmpty()) {
-            String name = changed.iterator().next();
-            changed.remove(name);
+        participations.pollDue(now()).forEach(changed::addInBulk);
+        for (String name = changed.poll(); name != null; name = changed.poll()) {
             ClaimGroup group = group(name);
             GroupView before = group.view();
             group.review(entry -> liveness.isValid(entry, now()), liveness::isLive, now());
@@ -362,7 +361,7 @@ public final class ClaimReplica extends OwnedState {
                 participation.review(group, mayClaim(name, participation), startupGate.linkedSince(), readUntil, now());
                 publishClaim(name, participation, group);
             }
-            if (group.isEmpty() && !participations.containsKey(name)) {
+            if (group.isEmpty() && participations.get(name) == null) {
                 groups.remove(name);
             }
         }
@@ -375,6 +374,8 @@ public final class ClaimReplica extends OwnedState {
                         participation.claim(group, mayClaim(name, participation), now()), scopes.scopeIn(name));
         if (value == null) {
             participations.remove(name);
+        } else {
+            participations.put(name, participation);
         }
         String subject = scopes.subject(name);
         OwnedEntry published = entryOf(subject, ports().self());
@@ -384,12 +385,10 @@ public final class ClaimReplica extends OwnedState {
     }
 
     private void scheduleWakeup() {
-        long next = liveness.nextExpiryAt(now());
-        for (Participation participation : participations.values()) {
-            next = Math.min(next, participation.due());
-            if (participation.hasSeats()) {
-                next = Math.min(next, now() + HOLDER_HEARTBEAT_MILLIS);
-            }
+        long next = Math.min(liveness.nextExpiryAt(now()), participations.nextDueAt());
+        next = Math.min(next, changed.nextBatchAt(now()));
+        if (participations.hasSeats()) {
+            next = Math.min(next, now() + HOLDER_HEARTBEAT_MILLIS);
         }
         if (!participations.isEmpty() && !startupGate.isOpen()) {
             next = Math.min(next, now() + StartupGate.CHECK_MILLIS);

@@ -5,6 +5,8 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.replica.CapacityLimit;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -26,7 +28,6 @@ import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersUnattended;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +40,6 @@ import org.jspecify.annotations.Nullable;
 /** Schedules all reminders, by topic. On the loop, except for {@link #view} and {@link #prepare}. */
 public final class ReminderScheduler {
 
-    /**
-     * The maximum number of reminders reviewed in one step, which takes a millisecond or two, so that the loop can do
-     * other work in between.
-     */
-    static final int MAX_REVIEWS_PER_STEP = 250;
-
     private final StatePorts ports;
     private final long maxSkewMillis;
     private final BooleanSupplier isSynchronized;
@@ -53,12 +48,17 @@ public final class ReminderScheduler {
     private final Consumer<ReplicaEntry> writes;
     private final Consumer<StateOutput> outputs;
     private final Map<String, ReminderTopic> topics = new TreeMap<>();
+    private final TopicAgenda agenda = new TopicAgenda();
+    private final WaitingTopics waiting;
+
+    /** The topics that count against the limit. */
+    private final Set<String> inUse = new HashSet<>();
+
     private final ReminderView view = new ReminderView();
     private final UnattendedDetector unattendedDetector;
     private final long startedWall;
     private long startedAt = -1;
     private long now;
-    private String lastServed = "";
 
     /** How many reminders are pending or have failed. */
     private int pending;
@@ -87,19 +87,20 @@ public final class ReminderScheduler {
         this.isSynchronized = isSynchronized;
         this.claims = claims;
         this.quotas = quotas;
+        this.waiting = new WaitingTopics(quotas);
         this.writes = writes;
         this.outputs = outputs;
         this.unattendedDetector = new UnattendedDetector(claims, ReminderTopic.NAMES);
         this.startedWall = ports.wallMillis().getAsLong();
     }
 
-    /** Sets the monotonic time of the current input, in milliseconds. */
-    public void setNow(long when) {
+    /** An input begins, at that monotonic time in milliseconds. */
+    public void onInput(StateInput input, long when) {
         now = when;
         if (startedAt < 0) {
             startedAt = when;
         }
-        topics.values().forEach(topic -> topic.setNow(when));
+        agenda.onInput(input instanceof StateInput.WakeUp, when);
     }
 
     /** The reminders as seen by other threads. */
@@ -117,28 +118,53 @@ public final class ReminderScheduler {
                 state);
     }
 
-    /** Runs the reminders of each topic. */
-    public List<TaskRunner> taskRunners() {
-        return topics.values().stream().map(ReminderTopic::taskRunner).toList();
+    /** The runners of the topics that hold a thread. */
+    public List<TaskRunner> busyRunners() {
+        List<TaskRunner> busy = new ArrayList<>();
+        for (String name : quotas.threadHolders()) {
+            ReminderTopic topic = topics.get(name);
+            if (topic != null) {
+                topic.setNow(now);
+                busy.add(topic.taskRunner());
+            }
+        }
+        return busy;
     }
 
+    /** The earliest {@link TaskRunner#heldUpSince} of all topics. */
+    public long heldUpSince() {
+        return waiting.heldUpSince();
+    }
+
+    /** The topic of that name, for an input that may change it. The next review visits it. */
     private ReminderTopic topic(String name) {
-        return topics.computeIfAbsent(name, key -> {
-            ScheduleEntryTable entries = new ScheduleEntryTable(
-                    name, ports, maxSkewMillis, isSynchronized, ReminderTopic::retentionMillis, writes);
-            view.put(name, entries.all());
-            ReminderTopic topic = new ReminderTopic(
-                    name,
-                    ports,
-                    maxSkewMillis,
-                    entries,
-                    claims,
-                    new LocalRuns(name, quotas),
-                    new ReminderBacklog(startedAt, startedWall),
-                    outputs);
-            topic.setNow(now);
-            return topic;
-        });
+        return touch(topics.computeIfAbsent(name, this::newTopic));
+    }
+
+    private ReminderTopic touch(ReminderTopic topic) {
+        topic.setNow(now);
+        agenda.onChanged(topic.name());
+        return topic;
+    }
+
+    private void changeAll(Consumer<ReminderTopic> change) {
+        topics.values().forEach(topic -> change.accept(touch(topic)));
+    }
+
+    private ReminderTopic newTopic(String name) {
+        ScheduleEntryTable entries = new ScheduleEntryTable(
+                name, ports, maxSkewMillis, isSynchronized, ReminderTopic::retentionMillis, writes);
+        view.put(name, entries.all());
+        return new ReminderTopic(
+                name,
+                ports,
+                maxSkewMillis,
+                entries,
+                claims,
+                new LocalRuns(name, quotas),
+                new ReminderBacklog(startedAt, startedWall),
+                inUse,
+                outputs);
     }
 
     /** Applies the latest entry of a reminder. */
@@ -192,12 +218,13 @@ public final class ReminderScheduler {
     }
 
     public void onMemberChanged() {
-        topics.values().forEach(ReminderTopic::onMemberChanged);
+        changeAll(ReminderTopic::onMemberChanged);
     }
 
     /** This node has taken a new incarnation, perhaps because its clock was ahead and is right now. */
     public void onNewIncarnation(long incarnation, boolean setBack) {
         for (ReminderTopic topic : topics.values()) {
+            touch(topic);
             if (setBack) {
                 // Other nodes have refused these.
                 for (ScheduleEntry entry : topic.entries().futureDatedEntries()) {
@@ -215,7 +242,15 @@ public final class ReminderScheduler {
     public void onSeatNotice(SeatNotice notice) {
         ReminderTopic topic = topics.get(ReminderTopic.NAMES.name(notice.group()));
         if (topic != null) {
-            topic.onSeatNotice(notice);
+            touch(topic).onSeatNotice(notice);
+        }
+    }
+
+    /** The run limit has begun or ceased to apply to a topic, or its resource was lost or regained. */
+    public void onLimitChanged(String name) {
+        ReminderTopic topic = topics.get(name);
+        if (topic != null) {
+            touch(topic).taskRunner().onLimitChanged();
         }
     }
 
@@ -226,20 +261,20 @@ public final class ReminderScheduler {
 
     /** The wall clock was set. */
     public void onWallClockChanged() {
-        topics.values().forEach(ReminderTopic::onWallClockChanged);
+        changeAll(ReminderTopic::onWallClockChanged);
     }
 
     /** Begins no more runs, and leaves the reminders to other nodes. */
     public void retire() {
         retiring = true;
-        topics.values().forEach(ReminderTopic::quit);
+        changeAll(ReminderTopic::quit);
     }
 
     /** Leaves the reminders to other nodes while this one cannot hold them all. */
     public void suspend(boolean isSuspended) {
         suspended = isSuspended;
         if (suspended) {
-            topics.values().forEach(ReminderTopic::quit);
+            changeAll(ReminderTopic::quit);
         } else if (!retiring) {
             handled.forEach((name, options) -> topic(name).handle(options));
         }
@@ -247,12 +282,7 @@ public final class ReminderScheduler {
 
     /** Whether a topic would exceed the limit. Topics that have only removals do not count. */
     private boolean exceedsTopicLimit(String name) {
-        if (topics.size() < Reminders.MAX_TOPICS) {
-            return false;
-        }
-        ReminderTopic known = topics.get(name);
-        return (known == null || !known.isInUse())
-                && topics.values().stream().filter(ReminderTopic::isInUse).count() >= Reminders.MAX_TOPICS;
+        return inUse.size() >= Reminders.MAX_TOPICS && !inUse.contains(name);
     }
 
     /** Whether the numbers of topics and reminders allow a reminder to be set; if not, the answer says why. */
@@ -332,7 +362,7 @@ public final class ReminderScheduler {
         return CommandResult.DONE;
     }
 
-    /** Reviews the reminders that have changed or are due. Free threads go to the topics with the fewest, in turn. */
+    /** Reviews the reminders that have changed or are due. Then it starts those that have waited for a thread. */
     public void review() {
         for (Restored reminder : List.copyOf(restored)) {
             ScheduleEntryTable entries = topic(reminder.entry().topic()).entries();
@@ -341,35 +371,22 @@ public final class ReminderScheduler {
             }
         }
         restored.clear();
-        int left = MAX_REVIEWS_PER_STEP;
-        for (ReminderTopic topic : topics.values()) {
-            left -= topic.review(left);
+        if (retiring) {
+            // The results of the last runs must be written before the node leaves.
+            agenda.liftLimit();
         }
-        List<String> busy = new ArrayList<>();
-        topics.forEach((name, topic) -> {
+        agenda.advance(now, ports.wallMillis().getAsLong());
+        for (String name = agenda.next(); name != null; name = agenda.next()) {
+            review(topic(name));
+        }
+        for (ReminderTopic topic : waiting.resumable()) {
             if (topic.taskRunner().canResume()) {
-                busy.add(name);
-            }
-        });
-        busy.sort(Comparator.comparingInt(
-                        (String name) -> topic(name).taskRunner().runningCount())
-                .thenComparing(name -> name.compareTo(lastServed) <= 0));
-        for (String name : busy) {
-            ReminderTopic topic = topic(name);
-            Set<String> taken = topic.taskRunner().pollWaiting();
-            if (!taken.isEmpty()) {
-                lastServed = name;
-                topic.resume(taken);
-                left -= topic.review(left);
+                if (touch(topic).resume()) {
+                    waiting.onServed(topic);
+                }
+                review(topic);
             }
         }
-        topics.entrySet().removeIf(topic -> {
-            boolean idle = topic.getValue().isIdle();
-            if (idle) {
-                view.remove(topic.getKey());
-            }
-            return idle;
-        });
         view.setBelowLimits(pending < Reminders.MAX_REMINDERS && topics.size() < Reminders.MAX_TOPICS);
         if (now >= unattendedDetector.nextCheckAt()) {
             Set<String> awaited = new HashSet<>();
@@ -384,10 +401,22 @@ public final class ReminderScheduler {
         }
     }
 
+    private void review(ReminderTopic topic) {
+        agenda.onReviewed(topic, topic.review(agenda.budget()));
+        waiting.update(topic);
+        if (topic.isIdle()) {
+            topics.remove(topic.name());
+            view.remove(topic.name());
+            agenda.remove(topic.name());
+        }
+    }
+
     /** When {@link #review} is to be called next, by the monotonic clock; {@link Long#MAX_VALUE} if nothing waits. */
     public long nextReviewAt() {
-        return topics.values().stream()
-                .mapToLong(ReminderTopic::nextReviewAt)
-                .reduce(topics.isEmpty() ? Long.MAX_VALUE : unattendedDetector.nextCheckAt(), Math::min);
+        long next = agenda.nextReviewAt(now, ports.wallMillis().getAsLong());
+        if (!waiting.resumable().isEmpty()) {
+            next = Math.min(next, now + (agenda.budget() > 0 ? 0 : ReviewQueue.YIELD_MILLIS));
+        }
+        return topics.isEmpty() ? next : Math.min(next, unattendedDetector.nextCheckAt());
     }
 }

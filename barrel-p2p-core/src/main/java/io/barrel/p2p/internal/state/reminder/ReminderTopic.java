@@ -29,10 +29,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -76,6 +78,9 @@ public final class ReminderTopic {
     private final TaskRunner taskRunner;
     private final Set<String> changed = new LinkedHashSet<>();
 
+    /** The names of all topics that have a handler here, or reminders that are pending or have failed. */
+    private final Set<String> inUse;
+
     /** The reminders that existed when the handler was registered and have not been reviewed since. */
     private Iterator<String> unreviewed = Collections.emptyIterator();
 
@@ -85,8 +90,8 @@ public final class ReminderTopic {
     /** The reminders that are not due yet, by the wall clock. Empty without a handler. */
     private DeadlineQueue<String> upcoming = new DeadlineQueue<>(Comparator.naturalOrder());
 
-    /** The reminders that are due, or run anywhere. Empty without a handler. */
-    private final Map<String, DueReminder> due = new LinkedHashMap<>();
+    /** The reminders that are due, or run anywhere, by their seats. Empty without a handler. */
+    private final Map<Integer, Map<String, DueReminder>> due = new HashMap<>();
 
     /** Since when this node holds a seat; {@link Long#MAX_VALUE} if it does not. */
     private final long[] heldSince = new long[SEATS];
@@ -130,6 +135,7 @@ public final class ReminderTopic {
             ClaimView claims,
             LocalRuns runs,
             ReminderBacklog backlog,
+            Set<String> inUse,
             Consumer<StateOutput> outputs) {
         this.name = name;
         this.ports = ports;
@@ -138,6 +144,7 @@ public final class ReminderTopic {
         this.claims = claims;
         this.runs = runs;
         this.backlog = backlog;
+        this.inUse = inUse;
         this.outputs = outputs;
         this.taskRunner = new TaskRunner(
                 ports,
@@ -172,6 +179,10 @@ public final class ReminderTopic {
         taskRunner.setNow(when);
     }
 
+    String name() {
+        return name;
+    }
+
     ScheduleEntryTable entries() {
         return entries;
     }
@@ -185,9 +196,12 @@ public final class ReminderTopic {
         return !handled && entries.all().isEmpty() && runs.isIdle();
     }
 
-    /** Whether it has a handler here, or reminders that are pending or have failed. */
-    boolean isInUse() {
-        return handled || pending > 0;
+    private void updateInUse() {
+        if (handled || pending > 0) {
+            inUse.add(name);
+        } else {
+            inUse.remove(name);
+        }
     }
 
     /** This node has a handler. */
@@ -199,6 +213,7 @@ public final class ReminderTopic {
         if (!handled) {
             handled = true;
             fit = true;
+            updateInUse();
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
             ClaimOptions options = new ClaimOptions(
@@ -211,6 +226,7 @@ public final class ReminderTopic {
     void quit() {
         if (handled) {
             handled = false;
+            updateInUse();
             runs.setInUse(false);
             wantLease(false);
             loseSeats();
@@ -218,6 +234,7 @@ public final class ReminderTopic {
             runs.release();
             backlog.clear();
             due.clear();
+            taskRunner.forgetWaiting();
             upcoming = new DeadlineQueue<>(Comparator.naturalOrder());
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Quit(NAMES.group(name))));
         }
@@ -245,12 +262,14 @@ public final class ReminderTopic {
 
     private void setHeld(int seat, boolean held) {
         heldSince[seat] = held ? now : Long.MAX_VALUE;
-        for (DueReminder reminder : due.values()) {
-            if (reminder.seat == seat) {
-                taskRunner.onSeatChanged(reminder, false);
-                changed.add(reminder.name);
-            }
+        for (DueReminder reminder : due.getOrDefault(seat, Map.of()).values()) {
+            taskRunner.onSeatChanged(reminder, false);
+            changed.add(reminder.name);
         }
+    }
+
+    private @Nullable DueReminder due(String reminder) {
+        return due.getOrDefault(seat(reminder), Map.of()).get(reminder);
     }
 
     void onLeased(boolean held) {
@@ -259,6 +278,9 @@ public final class ReminderTopic {
 
     /** The node with the first of the leased seats asks for the lease. A former holder goes on until it is idle. */
     private void reviewLease() {
+        if (!isLeased()) {
+            return;
+        }
         GroupView group = claims.group(NAMES.group(name));
         NodeId first = null;
         for (int seat = 0; seat < SEATS && first == null; seat++) {
@@ -271,6 +293,10 @@ public final class ReminderTopic {
                 setHeld(seat, held);
             }
         }
+    }
+
+    private boolean isLeased() {
+        return handled && ports.alwaysLeased();
     }
 
     private static @Nullable NodeId exclusiveHolder(GroupView group, int seat) {
@@ -290,6 +316,7 @@ public final class ReminderTopic {
     void onStateReplaced(String reminder, @Nullable JobState before, @Nullable JobState after) {
         unfinished += count(after) - count(before);
         pending += ReminderScheduler.pendingCount(after) - ReminderScheduler.pendingCount(before);
+        updateInUse();
         if (after != null && after.isRunning()) {
             running.add(reminder);
         } else {
@@ -307,9 +334,12 @@ public final class ReminderTopic {
         return unfinished > 0;
     }
 
-    /** There are threads for reminders that have waited for one. */
-    void resume(Set<String> reminders) {
-        reminders.forEach(this::review);
+    /** Reviews the waiting reminders for which there is a thread now. Returns whether there were any. */
+    boolean resume() {
+        reviewLease();
+        List<String> taken = taskRunner.pollWaiting();
+        taken.forEach(this::review);
+        return !taken.isEmpty();
     }
 
     /** A member joined or left. It may have run a reminder whose seat this node holds. */
@@ -320,12 +350,12 @@ public final class ReminderTopic {
 
     /** The wall clock was set. */
     void onWallClockChanged() {
-        changed.addAll(due.keySet());
+        due.values().forEach(ofSeat -> changed.addAll(ofSeat.keySet()));
     }
 
     /** The client has computed the plan of a reminder; null if it could not. */
     void onPlanned(String reminder, long after, @Nullable TickPlan plan) {
-        DueReminder task = due.get(reminder);
+        DueReminder task = due(reminder);
         if (task != null) {
             taskRunner.onPlanned(task, after, plan);
             changed.add(reminder);
@@ -358,17 +388,15 @@ public final class ReminderTopic {
      * @return how many it has reviewed
      */
     int review(int max) {
-        if (handled && fit != runs.isFit()) {
+        if (hasFitnessChanged()) {
             fit = !fit;
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Fit(NAMES.group(name), fit)));
         }
-        if (handled && ports.alwaysLeased()) {
-            reviewLease();
-        }
+        reviewLease();
         deadlines.pollDue(now, max, changed::add);
         upcoming.pollDue(wall(), max, changed::add);
         for (String reminder : backlog.pollDue(now)) {
-            DueReminder task = due.get(reminder);
+            DueReminder task = due(reminder);
             if (task != null) {
                 task.admitted = true;
                 changed.add(reminder);
@@ -399,13 +427,16 @@ public final class ReminderTopic {
             upcoming.add(reminder, state.due());
         } else {
             upcoming.remove(reminder);
-            runIfDue(due.computeIfAbsent(reminder, key -> new DueReminder(reminder, state.definition())), state);
+            DueReminder task = due.computeIfAbsent(seat(reminder), seat -> new LinkedHashMap<>())
+                    .computeIfAbsent(reminder, key -> new DueReminder(reminder, state.definition()));
+            runIfDue(task, state);
         }
     }
 
     private void removeDue(String reminder) {
-        DueReminder task = due.remove(reminder);
+        DueReminder task = due(reminder);
         if (task != null) {
+            due.computeIfPresent(task.seat, (seat, all) -> all.remove(reminder, task) && all.isEmpty() ? null : all);
             taskRunner.onSeatChanged(task, false);
             backlog.remove(reminder);
         }
@@ -448,19 +479,24 @@ public final class ReminderTopic {
         return ports.wallMillis().getAsLong();
     }
 
-    /** When {@link #review} is to be called next, by the monotonic clock. */
-    long nextReviewAt() {
-        if (!changed.isEmpty() || unreviewed.hasNext() || taskRunner.canResume()) {
-            return now;
-        }
-        long first = upcoming.nextDeadline();
+    private boolean hasFitnessChanged() {
+        return handled && fit != runs.isFit();
+    }
+
+    /** Whether {@link #review} has something to do at once. */
+    boolean hasChanges() {
+        return !changed.isEmpty() || unreviewed.hasNext() || hasFitnessChanged();
+    }
+
+    /** When {@link #review} is to be called next, by the monotonic clock; {@link Long#MAX_VALUE} if nothing waits. */
+    long nextDeadline() {
         long next = Math.min(deadlines.nextDeadline(), backlog.nextDueAt());
-        if (handled && ports.alwaysLeased()) {
-            next = Math.min(next, now + LEASE_REVIEW_MILLIS);
-        }
-        return first == Long.MAX_VALUE
-                ? next
-                : Math.min(next, now + Math.min(TaskRunner.MAX_REVIEW_MILLIS, Math.max(0, first - wall())));
+        return isLeased() ? Math.min(next, now + LEASE_REVIEW_MILLIS) : next;
+    }
+
+    /** The same by the wall clock: when the next reminder is due. */
+    long nextDueWall() {
+        return upcoming.nextDeadline();
     }
 
     /** A reminder that does not repeat is planned at once: that needs no code of the application. */

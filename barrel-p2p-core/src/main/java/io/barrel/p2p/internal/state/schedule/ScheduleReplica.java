@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
 import io.barrel.p2p.internal.protocol.replica.SnapshotCommand;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
@@ -44,6 +45,7 @@ import io.barrel.p2p.internal.state.reminder.ReminderView;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.LocalRuns;
 import io.barrel.p2p.internal.state.task.RunDrainer;
+import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.internal.state.task.RunQuotas;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
@@ -59,9 +61,9 @@ import io.barrel.p2p.schedule.Schedules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +86,7 @@ public final class ScheduleReplica implements DurableState {
 
     private final JobScopes scopes;
     private final ScheduleEntryTable jobs;
-    private final Set<String> changed = new LinkedHashSet<>();
+    private final ReviewQueue changed = new ReviewQueue(job -> 1);
     private final ScheduleView view = new ScheduleView();
     private final DeadlineQueue<String> deadlines = new DeadlineQueue<>(Comparator.naturalOrder());
     private final RunQuotas quotas;
@@ -93,9 +95,11 @@ public final class ScheduleReplica implements DurableState {
     private final UnattendedDetector unattendedDetector;
     private final ReminderScheduler reminders;
     private final RunDrainer drainer;
+    private final PacedOutputs retirement;
     private long now;
     private long wakeAt = Long.MAX_VALUE;
     private boolean suspended;
+    private boolean retiring;
     private volatile long heldUpSince = Long.MAX_VALUE;
 
     /** Creates a replica that knows no jobs and no reminders yet. */
@@ -112,6 +116,7 @@ public final class ScheduleReplica implements DurableState {
         this.replica =
                 new Replica(replica, policy, policy, sync, ports.random(), effects.nested(this::onReplicaOutput));
         this.drainer = new RunDrainer(config.stopTimeout().toMillis());
+        this.retirement = new PacedOutputs(effects::emit);
         long maxSkewMillis = replica.maxClockSkew().toMillis();
         this.quotas = new RunQuotas(config.threads());
         this.scopes = new JobScopes(ports, claims, this.replica::get, this::put);
@@ -124,14 +129,22 @@ public final class ScheduleReplica implements DurableState {
                 scopes::write);
         this.runs = new LocalRuns(ScheduleCodec.JOBS, quotas);
         this.unattendedDetector = new UnattendedDetector(claims, JobScheduler.NAMES);
-        this.scheduler = new JobScheduler(ports, maxSkewMillis, jobs, claims, runs, deadlines, effects::emit);
+        this.scheduler = new JobScheduler(ports, maxSkewMillis, jobs, claims, runs, deadlines, this::output);
         this.reminders = new ReminderScheduler(
-                ports, maxSkewMillis, this::isSynchronized, claims, quotas, this::put, effects::emit);
+                ports, maxSkewMillis, this::isSynchronized, claims, quotas, this::put, this::output);
     }
 
     /** Whether a group of claims is that of a topic of reminders, to which no scope applies. */
     public static boolean isTopic(String group) {
         return ReminderTopic.NAMES.matches(group);
+    }
+
+    private void output(StateOutput output) {
+        if (retiring && output instanceof StateOutput.SubmitCommand) {
+            retirement.add(output);
+        } else {
+            effects.emit(output);
+        }
     }
 
     private boolean isSynchronized() {
@@ -181,7 +194,8 @@ public final class ScheduleReplica implements DurableState {
     public void handle(StateInput input, long when) {
         now = when;
         scheduler.setNow(when);
-        reminders.setNow(when);
+        reminders.onInput(input, when);
+        changed.onInput(input);
         if (input instanceof ReplicaInput replicaInput) {
             replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute submitted) {
@@ -190,12 +204,13 @@ public final class ScheduleReplica implements DurableState {
             onNotice(notified.notice());
         } else if (input instanceof StateInput.MemberChanged) {
             // That member may have run a job whose seat this node holds.
-            changed.addAll(scheduler.heldJobs());
+            scheduler.heldJobs().forEach(changed::addInBulk);
             reminders.onMemberChanged();
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             onNewIncarnation(reincarnated);
         } else if (input instanceof StateInput.WakeUp) {
             wakeAt = Long.MAX_VALUE;
+            retirement.onWakeUp();
         } else if (input instanceof StateInput.Leaving || input instanceof StateInput.KeepTombstones) {
             // Claims hand the seats over, and each entry says itself when it is archived.
         } else {
@@ -204,7 +219,7 @@ public final class ScheduleReplica implements DurableState {
         if (suspended != (sync().phase() == SyncView.Phase.FULL)) {
             // Otherwise it would keep seats whose jobs and reminders it never runs.
             suspended = !suspended;
-            changed.addAll(scheduler.suspend(suspended));
+            scheduler.suspend(suspended).forEach(changed::addInBulk);
             reminders.suspend(suspended);
         }
         // After a pause, runs wait for a neighbour: one that no peer learns of would be repeated after a failover.
@@ -273,8 +288,7 @@ public final class ScheduleReplica implements DurableState {
         } else if (command instanceof ScheduleCommand.Leased leased) {
             onLeased(leased.group(), leased.held());
         } else if (command instanceof ScheduleCommand.Limit limit) {
-            quotas.setLimit(limit.limit());
-            limit.limit().jobs().stream().sorted().forEach(changed::add);
+            setLimit(limit.limit());
         } else if (command instanceof ScheduleCommand.TurnOff turnOff) {
             scheduler.turnOff(turnOff.job(), turnOff.off());
             changed.add(turnOff.job());
@@ -294,9 +308,10 @@ public final class ScheduleReplica implements DurableState {
                     ? CommandResult.DONE
                     : CommandResult.refused("an entry was not accepted");
         } else if (command instanceof ScheduleCommand.WallClockChanged) {
-            changed.addAll(scheduler.heldJobs());
+            scheduler.heldJobs().forEach(changed::addInBulk);
             reminders.onWallClockChanged();
         } else if (command instanceof ScheduleCommand.Retire) {
+            retiring = true;
             drainer.begin(now);
             reminders.retire();
             scheduler.retire();
@@ -304,6 +319,22 @@ public final class ScheduleReplica implements DurableState {
             throw new UnhandledCaseException(command);
         }
         return CommandResult.DONE;
+    }
+
+    private void setLimit(RunLimit limit) {
+        RunLimit former = quotas.limit();
+        quotas.setLimit(limit);
+        scheduler.taskRunner().onLimitChanged();
+        (limit.max() == former.max() ? difference(limit.jobs(), former.jobs()) : limit.jobs().stream().sorted())
+                .forEach(changed::addInBulk);
+        difference(limit.topics(), former.topics()).forEach(reminders::onLimitChanged);
+    }
+
+    /** The names that only one of two sets has, in order. */
+    private static Stream<String> difference(Set<String> one, Set<String> other) {
+        return Stream.concat(one.stream(), other.stream())
+                .filter(name -> one.contains(name) != other.contains(name))
+                .sorted();
     }
 
     private void onLeased(String group, boolean held) {
@@ -329,26 +360,39 @@ public final class ScheduleReplica implements DurableState {
     /** Reviews the jobs that have changed or are due, until no further change follows. */
     private void review() {
         runs.setInUse(scheduler.hasAny());
-        deadlines.pollDue(now, changed::add);
-        while (!changed.isEmpty() || changed.addAll(scheduler.taskRunner().pollWaiting())) {
-            String job = changed.iterator().next();
-            changed.remove(job);
+        deadlines.pollDue(now, changed::addInBulk);
+        for (String job = nextToReview(); job != null; job = nextToReview()) {
             review(job);
         }
         unattendedDetector
                 .check(jobs.all().keySet(), scheduler::isStopped, now)
                 .forEach(job -> emit(new JobUnattended(job)));
         reminders.review();
-        if (quotas.pollFitnessChange(changed::add)) {
+        if (quotas.pollFitnessChange()) {
+            quotas.limit().jobs().stream().sorted().forEach(changed::addInBulk);
+            quotas.limit().topics().forEach(reminders::onLimitChanged);
             review();
             return;
         }
-        List<TaskRunner> all = new ArrayList<>(reminders.taskRunners());
-        all.add(scheduler.taskRunner());
-        heldUpSince = all.stream().mapToLong(TaskRunner::heldUpSince).min().orElseThrow();
-        if (drainer.check(all, now)) {
-            effects.emit(new StateOutput.Notify(new ScheduleNotice.Retired()));
+        heldUpSince = Math.min(scheduler.taskRunner().heldUpSince(), reminders.heldUpSince());
+        if (drainer.check(this::busyRunners, now)) {
+            retirement.add(new StateOutput.Notify(new ScheduleNotice.Retired()));
         }
+    }
+
+    private @Nullable String nextToReview() {
+        String job = changed.poll();
+        if (job != null) {
+            return job;
+        }
+        scheduler.taskRunner().pollWaiting().forEach(changed::add);
+        return changed.poll();
+    }
+
+    private List<TaskRunner> busyRunners() {
+        List<TaskRunner> busy = new ArrayList<>(reminders.busyRunners());
+        busy.add(scheduler.taskRunner());
+        return busy;
     }
 
     private void review(String job) {
@@ -361,6 +405,7 @@ public final class ScheduleReplica implements DurableState {
 
     private void scheduleWakeup() {
         long next = Math.min(deadlines.nextDeadline(), Math.min(drainer.nextCheckAt(), reminders.nextReviewAt()));
+        next = Math.min(next, Math.min(changed.nextBatchAt(now), retirement.nextBatchAt(now)));
         if (!jobs.all().isEmpty()) {
             next = Math.min(next, unattendedDetector.nextCheckAt());
         }

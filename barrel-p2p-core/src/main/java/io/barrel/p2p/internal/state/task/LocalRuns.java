@@ -47,6 +47,11 @@ public final class LocalRuns {
     private void adjustThreads(String job, int count) {
         threads.onUsageChanged(threadsHeld, threadsHeld + count);
         threadsHeld += count;
+        if (threadsHeld > 0) {
+            quotas.holders.add(topic);
+        } else {
+            quotas.holders.remove(topic);
+        }
         int before = limited.size();
         if (isLimited(job) && (reserved.contains(job) || hasThread(job))) {
             limited.add(job);
@@ -62,7 +67,7 @@ public final class LocalRuns {
     }
 
     private boolean isTopicLimited() {
-        return quotas.limit.topics().contains(topic);
+        return quotas.isLimited(topic);
     }
 
     /** Whether this node has the resource that a job needs, if any, and abandoned runs do not hold all of it. */
@@ -80,14 +85,19 @@ public final class LocalRuns {
         return (topic.equals(ScheduleCodec.JOBS) || isTopicLimited())
                 && threadsHeld < concurrency
                 && quotas.limit.max() > 0
-                && quotas.limited.free(limited.size()) <= 0;
+                && !isBelowLimit();
+    }
+
+    /** Whether the {@link RunLimit} allows another run. */
+    boolean isBelowLimit() {
+        return quotas.limited.free(limited.size()) > 0;
     }
 
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
     boolean hasCapacityFor(String job) {
         return freeThreads() + (reserved.contains(job) ? 1 : 0) > 0
                 && !hasThread(job)
-                && (!isLimited(job) || limited.contains(job) || quotas.limited.free(limited.size()) > 0);
+                && (!isLimited(job) || limited.contains(job) || isBelowLimit());
     }
 
     /** Whether a thread of this node is in a job, even for a run that was abandoned. */

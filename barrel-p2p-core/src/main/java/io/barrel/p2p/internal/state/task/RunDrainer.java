@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.task;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Drains the runs of a stopping node: waits for them, then interrupts them, then abandons them. On the loop. */
 public final class RunDrainer {
@@ -33,10 +34,11 @@ public final class RunDrainer {
     }
 
     /** Returns true once, when no run is in progress any more. */
-    public boolean check(List<TaskRunner> all, long now) {
+    public boolean check(Supplier<List<TaskRunner>> busy, long now) {
         if (!draining) {
             return false;
         }
+        List<TaskRunner> all = busy.get();
         if (now >= abandonAt) {
             all.forEach(TaskRunner::requeueAll);
         } else if (now >= interruptAt) {

@@ -7,10 +7,7 @@ import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,8 +35,7 @@ public final class TaskRunner {
     private final AttemptFailover failover;
     private final Planner planner;
     private final Consumer<StateOutput> outputs;
-    /** Since when each task waits for a thread or the {@link RunLimit}, the earliest first. */
-    private final Map<String, Long> waiting = new LinkedHashMap<>();
+    private final WaitingTasks waiting;
 
     /** The tasks that have left that queue, or found it empty, and have not begun yet. */
     private final Set<String> admitted = new HashSet<>();
@@ -73,6 +69,7 @@ public final class TaskRunner {
         this.table = table;
         this.claims = claims;
         this.runs = runs;
+        this.waiting = new WaitingTasks(runs);
         this.deadlines = deadlines;
         this.failover = failover;
         this.planner = planner;
@@ -151,38 +148,43 @@ public final class TaskRunner {
         return Objects.requireNonNull(running.runner());
     }
 
+    /** Whether any task waits for a thread or the {@link RunLimit}. */
+    public boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
     /** Whether {@link #pollWaiting} has a task, as when the last one that it returned was skipped. */
     public boolean canResume() {
-        return !waiting.isEmpty()
-                && runs.freeThreads() > 0
-                && waiting.keySet().stream().anyMatch(runs::hasCapacityFor);
+        return hasWaiting() && !waiting.startable(Math.min(1, runs.freeThreads())).isEmpty();
     }
 
     /** Removes and returns the waiting tasks for which there is a thread now. */
-    public Set<String> pollWaiting() {
-        Set<String> taken = new LinkedHashSet<>();
-        Iterator<String> next = waiting.keySet().iterator();
-        while (taken.size() < runs.freeThreads() && next.hasNext()) {
-            String name = next.next();
-            if (runs.hasCapacityFor(name)) {
-                taken.add(name);
-                next.remove();
-            }
-        }
+    public List<String> pollWaiting() {
+        List<String> taken = waiting.startable(runs.freeThreads());
+        taken.forEach(waiting::remove);
         admitted.addAll(taken);
         return taken;
     }
 
-    /** Since when the {@link RunLimit} holds a task up, by the monotonic clock; {@link Long#MAX_VALUE} if none. */
+    /** This node runs none of the tasks any more. Runs in progress go on. */
+    public void forgetWaiting() {
+        waiting.clear();
+        admitted.clear();
+    }
+
+    /** The {@link RunLimit} applies to other tasks than before. */
+    public void onLimitChanged() {
+        waiting.onLimitChanged();
+    }
+
+    /** Since when a task with the {@link RunLimit} waits, by the monotonic clock; {@link Long#MAX_VALUE} if none. */
+    public long limitedSince() {
+        return waiting.limitedSince();
+    }
+
+    /** The same, but only while that limit holds the task up. */
     public long heldUpSince() {
-        if (runs.isAtLimit()) {
-            for (Map.Entry<String, Long> task : waiting.entrySet()) {
-                if (isHeldUp(task.getKey())) {
-                    return task.getValue();
-                }
-            }
-        }
-        return Long.MAX_VALUE;
+        return runs.isAtLimit() ? limitedSince() : Long.MAX_VALUE;
     }
 
     /** Whether other runs take the {@link RunLimit}. A task that waits for its own previous run does not count. */
@@ -434,7 +436,7 @@ public final class TaskRunner {
             return true;
         }
         admitted.remove(task.name);
-        waiting.putIfAbsent(task.name, now);
+        waiting.add(task.name, now);
         return false;
     }
 

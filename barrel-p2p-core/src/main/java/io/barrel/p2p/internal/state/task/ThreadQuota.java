@@ -27,10 +27,15 @@ final class ThreadQuota {
         users += change;
     }
 
+    /** How many more threads all users together may take. */
+    int free() {
+        return max - taken;
+    }
+
     /** How many more threads a user may take that has so many. */
     int free(int held) {
         int idleOthers = Math.max(0, users - busyUsers - (held == 0 ? 1 : 0));
-        int free = max - taken;
+        int free = free();
         return Math.max(held == 0 ? Math.min(1, free) : 0, free - Math.min(idleOthers, max / 4));
     }
 

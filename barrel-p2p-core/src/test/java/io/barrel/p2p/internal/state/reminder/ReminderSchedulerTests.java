@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
@@ -243,12 +244,12 @@ class ReminderSchedulerTests {
         do {
             outputs.clear();
             handle(new StateInput.WakeUp());
-        } while (outputs.contains(new StateOutput.ScheduleWakeUp(0)));
+        } while (outputs.contains(new StateOutput.ScheduleWakeUp(ReviewQueue.YIELD_MILLIS)));
     }
 
     @Test
     void manyRemindersAreReviewedInSmallSteps() {
-        int portion = ReminderScheduler.MAX_REVIEWS_PER_STEP;
+        int portion = ReviewQueue.BATCH;
         JobState midnight = Reminder.in(Duration.ofDays(1)).state(wall());
         for (int i = 0; i < 20 * portion; i++) {
             submit(new ReminderCommand.Set("t", "r" + i, midnight));
