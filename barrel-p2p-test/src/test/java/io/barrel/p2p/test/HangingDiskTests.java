@@ -4,14 +4,19 @@ import static io.barrel.p2p.test.DatabaseCluster.content;
 import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.test.internal.memory.MemoryHost;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.LogCapture;
 import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +78,54 @@ class HangingDiskTests {
             assertThat(blamesItsDisk(node)).isTrue();
             assertThat(node.p2p().store().problem()).isEmpty();
         }
+    }
+
+    @Test
+    void diskThatHangsForHoursLosesNoLaterWrite() {
+        try (InMemoryCluster cluster = TestCluster.builder(1).seed(0).inMemory();
+                LogCapture log = new LogCapture("io.barrel.p2p.engine")) {
+            TestNode node = cluster.node(0);
+            setDiskHanging(node, true);
+            for (int i = 0; i < 1_100; i++) {
+                // Each registration has a timestamp beyond those that are reserved on disk.
+                node.p2p()
+                        .services()
+                        .register("prices", Map.of(), message -> null)
+                        .close();
+                cluster.advance(SECOND.multipliedBy(11));
+            }
+
+            CompletionStage<?> revocation = node.p2p().revocations().revoke(NodeId.of("gone@test"), "retired");
+            setClockBack(cluster, 1);
+            setDiskHanging(node, false);
+            cluster.advance(SECOND.multipliedBy(2));
+
+            assertThat(log.messages(Level.ERROR)).isEmpty();
+            assertThat(revocation).isCompleted();
+            assertThat(blamesItsDisk(node)).isFalse();
+        }
+    }
+
+    @Test
+    void fullQueueOfTheDiskThrowsNothingOnTheLoop() {
+        try (InMemoryCluster cluster = TestCluster.builder(1).seed(0).inMemory();
+                LogCapture log = new LogCapture("io.barrel.p2p.engine")) {
+            setDiskHanging(cluster.node(0), true);
+
+            for (int days = 1; days <= 1_030; days++) {
+                setClockBack(cluster, days);
+            }
+
+            assertThat(log.messages(Level.ERROR))
+                    .isNotEmpty()
+                    .allMatch(line -> line.contains("could not be written to disk"));
+        }
+    }
+
+    /** The node then writes a new incarnation to its disk. */
+    private static void setClockBack(InMemoryCluster cluster, int days) {
+        cluster.clock(cluster.node(0), Duration.ofDays(-days));
+        cluster.advance(SECOND);
     }
 
     private void writeWhileHanging(InMemoryCluster cluster, List<TestNode> hanging, int seconds) {

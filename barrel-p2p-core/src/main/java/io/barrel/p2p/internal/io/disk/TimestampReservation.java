@@ -27,6 +27,9 @@ public final class TimestampReservation {
     private final long stepMillis;
     private long reserved;
 
+    /** Cleared on the thread of the disk. */
+    private volatile boolean saving;
+
     /**
      * Continues with what the directory has stored.
      *
@@ -40,14 +43,17 @@ public final class TimestampReservation {
         this.reserved = data.highWater();
     }
 
-    /** Notes the latest timestamp. */
+    /** Notes the latest timestamp. While a write is pending, the mark is left to a later call. */
     public void onTimestamp(long timestamp) {
-        if (timestamp <= reserved) {
+        if (timestamp <= reserved || saving) {
             return;
         }
         long next = HybridClock.later(timestamp, stepMillis);
         reserved = next;
-        Tasks.executeOrDrop(disk, () -> save(next));
+        saving = true;
+        if (!Tasks.executeOrDrop(disk, () -> save(next))) {
+            saving = false;
+        }
     }
 
     /** Timestamps continue from an earlier one, because the clock was ahead. */
@@ -63,6 +69,8 @@ public final class TimestampReservation {
                     .setCause(e)
                     .log("The latest timestamp could not be written to disk; if the clock is set back, the next"
                             + " start may reuse timestamps");
+        } finally {
+            saving = false;
         }
     }
 }

@@ -6,6 +6,7 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +83,7 @@ final class LocalIncarnation {
     void adopt(long incarnation) {
         current = incarnation;
         context.incarnation.set(incarnation);
-        disk.execute(() -> write(incarnation, () -> context.data.adoptIncarnation(incarnation - 1)));
+        write(incarnation, () -> context.data.adoptIncarnation(incarnation - 1));
     }
 
     /**
@@ -101,26 +102,35 @@ final class LocalIncarnation {
                 .addKeyValue("node", context.self().node())
                 .addKeyValue("incarnation", incarnation)
                 .log("The clock was {} ahead and is now correct", HumanDuration.of(aheadMillis));
-        disk.execute(() -> {
+        write(incarnation, () -> {
             context.trust.correctDates();
             if (context.keys.resignSuccession()) {
                 onResigned.run();
             }
-            write(incarnation, () -> context.data.resetIncarnation(incarnation));
+            context.data.resetIncarnation(incarnation);
         });
     }
 
     private void write(long incarnation, Change change) {
         try {
-            change.run();
-        } catch (IOException | MalformedInputException e) {
-            log.atError()
-                    .setCause(e)
-                    .addKeyValue("node", context.self().node())
-                    .log(
-                            "Incarnation {} could not be written to disk; peers may mistake the next start for an"
-                                    + " earlier one",
-                            incarnation);
+            disk.execute(() -> {
+                try {
+                    change.run();
+                } catch (IOException | MalformedInputException e) {
+                    onNotWritten(incarnation, e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            onNotWritten(incarnation, e);
         }
+    }
+
+    private void onNotWritten(long incarnation, Exception cause) {
+        log.atError()
+                .setCause(cause)
+                .addKeyValue("node", context.self().node())
+                .log(
+                        "Incarnation {} could not be written to disk; peers may mistake the next start for an earlier one",
+                        incarnation);
     }
 }

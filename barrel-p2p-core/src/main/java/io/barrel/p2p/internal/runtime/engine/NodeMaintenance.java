@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.event.KeyRotated;
-import io.barrel.p2p.internal.base.concurrent.Tasks;
+import io.barrel.p2p.internal.base.concurrent.CoalescingTask;
 import io.barrel.p2p.internal.base.error.ProcessLimit;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -31,6 +31,7 @@ final class NodeMaintenance {
     private final CertificateManager certificate;
     private final AddressMonitor address;
     private final DiscoveryAnnouncer announcement;
+    private final CoalescingTask identityCheck;
 
     /** Does nothing yet. */
     NodeMaintenance(NodeContext context, NodeDriver driver) {
@@ -55,6 +56,7 @@ final class NodeMaintenance {
                 loop,
                 context.threads.disk,
                 this::onAddressChanged);
+        this.identityCheck = new CoalescingTask(context.threads.disk, this::checkIdentity);
         context.keys.setListener(this::onRotated);
     }
 
@@ -83,11 +85,11 @@ final class NodeMaintenance {
     /** Takes no more certificates from their source, and looks at the files of the identity a last time. */
     void stop() {
         certificate.stop();
-        Tasks.executeOrDrop(context.threads.disk, this::checkIdentity);
+        identityCheck.submit();
     }
 
     private void watchIdentity() {
-        Tasks.executeOrDrop(context.threads.disk, this::checkIdentity);
+        identityCheck.submit();
         context.loop.schedule(this::watchIdentity, IDENTITY_PERIOD);
     }
 

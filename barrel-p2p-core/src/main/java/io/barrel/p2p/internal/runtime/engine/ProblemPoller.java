@@ -1,36 +1,27 @@
 package io.barrel.p2p.internal.runtime.engine;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.barrel.p2p.internal.base.concurrent.CoalescingTask;
+import io.barrel.p2p.internal.io.link.Loop;
 
 /** Polls the checks for problems on their own thread, until the loop ends. */
 final class ProblemPoller {
 
     private static final long INTERVAL_MILLIS = 3_000;
 
-    private final NodeContext context;
-    private final AtomicBoolean queued = new AtomicBoolean();
+    private final Loop loop;
+    private final CoalescingTask poll;
 
     ProblemPoller(NodeContext context) {
-        this.context = context;
+        this.loop = context.loop;
+        this.poll = new CoalescingTask(context.threads.problems, context.problems::poll);
     }
 
     void schedule() {
-        context.loop.schedule(this::onTimer, INTERVAL_MILLIS);
+        loop.schedule(this::onTimer, INTERVAL_MILLIS);
     }
 
     private void onTimer() {
-        if (queued.compareAndSet(false, true)) {
-            try {
-                context.threads.problems.execute(() -> {
-                    queued.set(false);
-                    context.problems.poll();
-                });
-            } catch (RejectedExecutionException e) {
-                // The node is stopping.
-                return;
-            }
-        }
+        poll.submit();
         schedule();
     }
 }

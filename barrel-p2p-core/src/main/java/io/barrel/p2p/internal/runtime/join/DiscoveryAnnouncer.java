@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.join;
 
+import io.barrel.p2p.internal.base.concurrent.CoalescingTask;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
 import io.barrel.p2p.internal.io.discovery.StaleEndpoint;
@@ -22,6 +23,7 @@ public final class DiscoveryAnnouncer {
     private final Loop loop;
     private final Consumer<List<StaleEndpoint>> staleEndpoints;
     private final Supplier<Peer> self;
+    private final CoalescingTask renewal;
     /** Whether this node is announced and not withdrawn. Used by the worker only. */
     private boolean announced;
 
@@ -43,6 +45,7 @@ public final class DiscoveryAnnouncer {
         this.worker = worker;
         this.loop = loop;
         this.staleEndpoints = staleEndpoints;
+        this.renewal = new CoalescingTask(worker, this::renew);
     }
 
     /**
@@ -94,7 +97,7 @@ public final class DiscoveryAnnouncer {
     private void renewLater() {
         loop.schedule(
                 () -> {
-                    Tasks.executeOrDrop(worker, this::renew);
+                    renewal.submit();
                     renewLater();
                 },
                 DiscoveryChain.RENEWAL.toMillis());
