@@ -165,6 +165,11 @@ public final class NodeMachine {
         return context.join.defersWork();
     }
 
+    /** Whether this node has finished its start, and has other members that could take over its work. */
+    public boolean isReplaceable() {
+        return states.peerCount() > 0 && !states.isStarting();
+    }
+
     /** The time of this node. */
     public NodeClock clock() {
         return time.clock();

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.runtime;
 import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
-import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.address.LocalAddresses;
@@ -28,11 +27,6 @@ final class NodeProblems {
     /** How long the first node of a cluster may wait for the next one, or for DNS to list it. */
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(30);
 
-    /** Fewer or shorter pauses are usual while a JVM starts on a busy machine. */
-    private static final int MIN_PAUSES = 3;
-
-    private static final long MIN_PAUSED_MILLIS = 8_000;
-
     private final SharedState shared;
     private final NodeLifecycle lifecycle;
 
@@ -43,7 +37,7 @@ final class NodeProblems {
 
     void register() {
         shared.problems.check(this::stopped);
-        whileRunning(Duration.ZERO, NodeProblems::pausing);
+        whileRunning(Duration.ZERO, NodeEngine::pauseProblems);
         whileRunning(Duration.ZERO, NodeProblems::withoutPeers);
         whileRunning(Duration.ZERO, this::cannotSynchronize);
         whileRunning(STARTUP_GRACE, this::stillSynchronizing);
@@ -66,17 +60,6 @@ final class NodeProblems {
                 ? Stream.empty()
                 : Stream.of(ProblemCode.NODE_STOPPED.warning(
                         null, "The node is stopped.", "Start it, unless the application is starting or stopping."));
-    }
-
-    private static Stream<Problem> pausing(NodeEngine engine) {
-        return Stream.of(engine.pauses())
-                .filter(pauses -> pauses.count() >= MIN_PAUSES && pauses.millis() >= MIN_PAUSED_MILLIS)
-                .map(pauses -> ProblemCode.NODE_PAUSING.warning(
-                        null,
-                        "This node has paused " + pauses.count() + " times, for " + HumanDuration.of(pauses.millis())
-                                + " in all. Its peers may mark it dead and take over its work.",
-                        "Check the GC log for a full heap, and the container for CPU throttling. Raise the heap (-Xmx)"
-                                + " or the CPU limit."));
     }
 
     /** A node whose peers have stopped is expected to find nobody. */

@@ -15,7 +15,7 @@ final class NodeLog {
 
     /** What every fault causes. */
     private static final Pattern LOST_PEERS =
-            Pattern.compile("Problem (member_suspected|members_lost|node_isolated|node_pausing)");
+            Pattern.compile("Problem (member_suspected|members_lost|node_isolated|node_pausing)|has paused for about");
 
     private final Path file;
     private int read;

@@ -20,16 +20,13 @@ public final class PauseDetector {
     /** Other nodes take over no sooner than this after a node was last seen alive. */
     public static final long FAILOVER_MILLIS = 2_500;
 
-    /** Pauses belong to one {@link Series} if the node runs for less than this between them. */
-    private static final long SERIES_MILLIS = 30_000;
-
     private final List<Watch> watches = new ArrayList<>();
     private final LocalHealth health = new LocalHealth();
     private volatile boolean started;
     private volatile long heartbeatAt;
     private volatile long heartbeatWall;
     private volatile boolean inDoubt;
-    private volatile Series series = Series.NONE;
+    private Listener listener = (now, gapMillis, monotonicMillis) -> {};
 
     /** The last heartbeat before the doubt. If the step is followed, the pause began then. */
     private long doubtSince;
@@ -48,10 +45,16 @@ public final class PauseDetector {
         }
     }
 
-    /** Pauses on the monotonic clock that have followed each other closely, and their total length. */
-    public record Series(int count, long millis, long endedAt) {
+    /** Observes the heartbeats, and has no influence on the node. */
+    public interface Listener {
 
-        private static final Series NONE = new Series(0, 0, 0);
+        /**
+         * The loop runs at that monotonic time. No state has seen the gap since the previous heartbeat yet.
+         *
+         * @param gapMillis its length, by the clock that shows more
+         * @param monotonicMillis how much of it the monotonic clock shows
+         */
+        void onHeartbeat(long now, long gapMillis, long monotonicMillis);
     }
 
     /** The pauses that matter to one part of the node. */
@@ -95,18 +98,15 @@ public final class PauseDetector {
         return health;
     }
 
-    /** The series of pauses that is still going on; it is empty if there is none. Any thread. */
-    public Series series() {
-        Series latest = series;
-        return heartbeatAt - latest.endedAt() < SERIES_MILLIS ? latest : Series.NONE;
+    /** Sets the only listener. */
+    public void setListener(Listener listener) {
+        this.listener = listener;
     }
 
     /** The loop runs, at that monotonic time and that time of day. */
     public void heartbeat(long now, long wallMillis) {
         long gap = gap(now, wallMillis);
-        if (started && now - heartbeatAt >= PAUSE_MILLIS) {
-            series = new Series(series().count() + 1, series().millis() + now - heartbeatAt, now);
-        }
+        listener.onHeartbeat(now, gap, started ? now - heartbeatAt : 0);
         for (Watch watch : watches) {
             if (gap >= watch.minMillis) {
                 Pause pause = new Pause(inDoubt ? doubtSince : heartbeatWall, gap, now - heartbeatAt);

@@ -18,6 +18,11 @@ public interface Loop extends Executor {
         return TimeUnit.MILLISECONDS.toMicros(now());
     }
 
+    /** The CPU time of its thread in nanoseconds; 0 if that is not measured. Costs a system call. Any thread. */
+    default long cpuNanos() {
+        return 0;
+    }
+
     /** Runs a task on the loop after a delay in milliseconds, unless cancelled before. */
     Cancellable schedule(Runnable task, long delayMillis);
 

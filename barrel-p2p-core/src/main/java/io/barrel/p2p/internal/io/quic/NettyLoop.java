@@ -37,8 +37,9 @@ final class NettyLoop implements Loop {
         });
     }
 
-    /** Its thread's CPU time; 0 before its first task, after its end, or if the JVM does not measure it. Any thread. */
-    long cpuNanos() {
+    /** 0 before its first task, after its end, or if the JVM does not measure it. */
+    @Override
+    public long cpuNanos() {
         long id = thread;
         return id > 0 && THREADS.isThreadCpuTimeSupported() ? Math.max(0, THREADS.getThreadCpuTime(id)) : 0;
     }

@@ -106,6 +106,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final InboundHandler inbound;
     private final ChannelGc gc;
     private final InputQueue feed;
+    private final PauseReporter pauses;
     private final WatchedLinks watched;
     /** How many inputs membership had handled when its views were last published. */
     private long lastPublishedViews;
@@ -165,6 +166,9 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 memory);
         this.machine = new NodeMachine(context.settings, ports, this);
         this.feed = new InputQueue(self(), machine, loop, context.completions, this::onDrained);
+        this.pauses = new PauseReporter(
+                self(), loop::cpuNanos, machine::isReplaceable, context.shared.statistics::recordPause);
+        machine.clock().pauses().setListener(pauses);
         this.pendingLeaves = new PendingLeaves(loop);
         this.contacts = new JoinCoordinator(
                 self(),
@@ -461,6 +465,11 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     private void feed(MembershipInput input) {
         feed(new NodeInput.OfMembership(input));
+    }
+
+    /** Any thread. */
+    PauseReporter pauses() {
+        return pauses;
     }
 
     NodeClock clock() {

@@ -6,7 +6,6 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.NodeClock;
-import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.MembershipPort;
 import io.barrel.p2p.internal.client.MessagingPort;
@@ -461,9 +460,9 @@ public final class NodeEngine
         return wall.minusMillis(driver.clock().deviation(wall.toEpochMilli(), now()));
     }
 
-    /** As {@link PauseDetector#series}. */
-    public PauseDetector.Series pauses() {
-        return driver.clock().pauses().series();
+    /** A problem while the node keeps pausing. */
+    public Stream<Problem> pauseProblems() {
+        return driver.pauses().problems();
     }
 
     @Override

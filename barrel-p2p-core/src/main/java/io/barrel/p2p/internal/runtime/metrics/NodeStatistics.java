@@ -24,10 +24,13 @@ import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import io.barrel.p2p.path.MigrationException;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** The counters of a node; kept over its restarts. Any thread. */
@@ -53,6 +56,7 @@ public final class NodeStatistics {
     final LongAdder packetsDropped = new LongAdder();
     final RequestStatistics requests = new RequestStatistics();
     final StreamStatistics streams = new StreamStatistics();
+    final List<LongConsumer> pauseTimers = new CopyOnWriteArrayList<>();
     final Map<DownReason, LongAdder> peersDown;
     final Map<SuspicionReason, LongAdder> suspicions;
     final Map<ReplicaPolicy.Refusal, LongAdder> refused;
@@ -140,6 +144,11 @@ public final class NodeStatistics {
     /** Events that listeners did not get because too many others waited. */
     public LongAdder eventsDropped() {
         return eventsDropped;
+    }
+
+    /** Records a pause of that many milliseconds. */
+    public void recordPause(long millis) {
+        pauseTimers.forEach(timer -> timer.accept(millis));
     }
 
     /** Counts an event, if there is a meter for it. */

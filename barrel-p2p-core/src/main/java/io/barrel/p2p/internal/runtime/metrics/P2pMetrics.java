@@ -77,6 +77,7 @@ public final class P2pMetrics implements MeterBinder {
         bindPaths(registry);
         statistics.streams.bindTo(registry);
         bindMigrations(registry);
+        bindPauses(registry);
         counter(registry, "events.dropped", statistics.eventsDropped, "Events dropped because listeners were too slow");
     }
 
@@ -108,6 +109,13 @@ public final class P2pMetrics implements MeterBinder {
                 .description("Peers in a view")
                 .tag("view", view)
                 .register(registry);
+    }
+
+    private void bindPauses(MeterRegistry registry) {
+        Timer pauses = Timer.builder(PREFIX + "node.pause")
+                .description("Pauses of the node that lasted a second or more")
+                .register(registry);
+        statistics.pauseTimers.add(millis -> pauses.record(Duration.ofMillis(millis)));
     }
 
     private void bindMessages(MeterRegistry registry) {

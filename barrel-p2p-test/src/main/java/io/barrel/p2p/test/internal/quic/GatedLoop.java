@@ -30,6 +30,11 @@ final class GatedLoop implements Loop {
     }
 
     @Override
+    public long cpuNanos() {
+        return real.cpuNanos();
+    }
+
+    @Override
     public void execute(Runnable task) {
         refuseIfDead();
         real.execute(gated(task));
