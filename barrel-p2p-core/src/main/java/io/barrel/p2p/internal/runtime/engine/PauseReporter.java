@@ -51,9 +51,13 @@ final class PauseReporter implements PauseDetector.Listener {
             return new Series(count + later.count, millis + later.millis, cpuMillis + later.cpuMillis);
         }
 
-        /** A garbage collection, a stop signal and throttling take no CPU time of the loop. */
+        /**
+         * A garbage collection or a stop signal takes no CPU time of the loop. A quarter of the time is enough, because
+         * the loop gets only a part of a core on a busy host. It may have run normally until its heartbeat was due.
+         */
         boolean wasComputing() {
-            return 2 * cpuMillis >= millis;
+            long normalMillis = count * PauseDetector.HEARTBEAT_MILLIS;
+            return 4 * (cpuMillis - normalMillis) >= millis - normalMillis;
         }
 
         String cause() {
@@ -65,7 +69,7 @@ final class PauseReporter implements PauseDetector.Listener {
         String fix() {
             return wasComputing()
                     ? "Compare what the application declares and stores with docs/reference/limits.md. If it is within"
-                            + " the limits, please report this with a thread dump from such a pause."
+                            + " the limits and not short of CPU, please report this with a thread dump."
                     : "Check the GC log for a full heap, and the container for CPU throttling. Raise the heap (-Xmx)"
                             + " or the CPU limit if it is the cause.";
         }

@@ -61,6 +61,24 @@ class PauseReporterTests {
     }
 
     @Test
+    void loopThatGetsAPartOfACoreWasComputingToo() {
+        heartbeatAfter(4_000, 1_400);
+
+        assertThat(log.messages()).singleElement().asString().contains("computing for 35%");
+    }
+
+    @Test
+    void workUntilTheHeartbeatWasDueIsNotTakenForTheCause() {
+        for (int i = 0; i < 6; i++) {
+            heartbeatAfter(1_500, 500);
+        }
+
+        assertThat(reporter.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.fix()).contains("heap"));
+    }
+
+    @Test
     void workBeforeAPauseIsNotTakenForItsCause() {
         for (int i = 0; i < 1_000; i++) {
             heartbeatAfter(10, 10);
