@@ -24,6 +24,10 @@
         <bench.seconds>3</bench.seconds>
         <bench.warmup>8</bench.warmup>
         <bench.output>${project.build.directory}/bench/pair.md</bench.output>
+        <bench.kinds/>
+        <bench.sizes>0.1,1</bench.sizes>
+        <bench.timeout>120</bench.timeout>
+        <bench.options/>
         <!-- Parameters of the profile load. -->
         <load.main>io.barrel.p2p.benchmarks.load.LoadSuite</load.main>
         <load.heap>256</load.heap>
@@ -106,6 +110,12 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <!-- For the limits of locks. -->
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-core</artifactId>
             <optional>true</optional>
         </dependency>
         <!-- For the benchmark of caches. -->
@@ -199,6 +209,10 @@
                                         <argument>-Dbench.warmup=${bench.warmup}</argument>
                                         <argument>-Dbench.output=${bench.output}</argument>
                                         <argument>-Dbench.share=${bench.share}</argument>
+                                        <argument>-Dbench.kinds=${bench.kinds}</argument>
+                                        <argument>-Dbench.sizes=${bench.sizes}</argument>
+                                        <argument>-Dbench.timeout=${bench.timeout}</argument>
+                                        <argument>-Dbench.options=${bench.options}</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
                                         <argument>${bench.main}</argument>
