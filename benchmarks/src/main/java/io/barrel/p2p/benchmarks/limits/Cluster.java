@@ -6,21 +6,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The processes of one kind and size. Closing kills those that are left, and deletes their data. */
 final class Cluster implements AutoCloseable {
 
-    private final Map<String, NodeProcess> started = new ConcurrentHashMap<>();
-    private final List<NodeProcess> members = new ArrayList<>();
+    private final List<NodeProcess> members = new CopyOnWriteArrayList<>();
     private final Set<String> suspected = ConcurrentHashMap.newKeySet();
     private final Kind kind;
     private final int size;
     private final Ledger ledger;
     private final LimitSettings settings;
     private final WorkDirectory work;
+
+    private int started;
 
     Cluster(Kind kind, int size, Ledger ledger, LimitSettings settings) throws IOException {
         this.kind = kind;
@@ -43,11 +44,13 @@ final class Cluster implements AutoCloseable {
         }
         Path logs = Files.createDirectories(settings.output().resolveSibling("limits"));
         for (int i = 0; i < count; i++) {
-            String name = "node" + (started.size() + 1) + "@bench";
-            List<String> arguments = new ArrayList<>(List.of(kind.name(), Integer.toString(size), name, work.path().toString()));
+            started++;
+            String name = "node" + started + "@bench";
+            List<String> arguments = new ArrayList<>(List.of(
+                    kind.name(), Integer.toString(size), name, work.path().toString()));
             arguments.addAll(contacts);
-            NodeProcess node = new NodeProcess(name, arguments, logs.resolve(kind + "-" + size + "-" + name + ".log"), settings);
-            started.put(name, node);
+            NodeProcess node =
+                    new NodeProcess(name, arguments, logs.resolve(kind + "-" + size + "-" + name + ".log"), settings);
             members.add(node);
             node.listen(ledger, this::onSuspected);
         }
@@ -68,13 +71,12 @@ final class Cluster implements AutoCloseable {
     }
 
     private void onSuspected(String name) {
-        NodeProcess node = started.get(name);
-        if (node != null && node.isAlive()) {
+        if (members.stream().anyMatch(member -> member.name().equals(name))) {
             suspected.add(name);
         }
     }
 
-    /** How many nodes were suspected while their processes ran, since the last call. */
+    /** How many members were suspected since the last call. */
     int takeSuspected() {
         List<String> names = List.copyOf(suspected);
         names.forEach(suspected::remove);

@@ -51,8 +51,8 @@ public final class LimitNode {
         this.items = kind.declare(node, size);
         this.arrival = node.leaders().campaign("arrival-" + name.name());
         node.subscribe(MemberSuspected.class, event -> System.out.println("suspected " + event.node()));
-        node.start();
         this.loop = new LoopProbe(node);
+        node.start();
     }
 
     /** Runs until its input ends. The arguments are the kind, the size, the name, a directory and the contacts. */
@@ -81,7 +81,8 @@ public final class LimitNode {
             List<String> words = List.of(line.split(" "));
             commands.execute(() -> {
                 try {
-                    System.out.println("answer " + words.get(0) + " " + answer(words.get(1), words.subList(2, words.size())));
+                    System.out.println(
+                            "answer " + words.get(0) + " " + answer(words.get(1), words.subList(2, words.size())));
                 } catch (InterruptedException | RuntimeException e) {
                     log.error("{} has failed", words, e);
                     System.out.println("failure " + words.get(0) + " " + e);
@@ -94,7 +95,11 @@ public final class LimitNode {
         return switch (command) {
             case "contact" -> Nodes.contact(node);
             case "ready" -> isReady(Integer.parseInt(arguments.get(0)));
-            case "write" -> encode(write(Integer.parseInt(arguments.get(0)), Integer.parseInt(arguments.get(1)), Long.parseLong(arguments.get(2))));
+            case "write" ->
+                encode(write(
+                        Integer.parseInt(arguments.get(0)),
+                        Integer.parseInt(arguments.get(1)),
+                        Long.parseLong(arguments.get(2))));
             case "inventory" -> encode(inventory());
             case "work" -> items.work();
             case "usage" -> usage().text();
@@ -148,7 +153,8 @@ public final class LimitNode {
     }
 
     private Usage usage() {
-        long process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
+        long process =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
         return new Usage(loop.used(), process - inventoryNanos.get(), loop.takeLongest());
     }
 

@@ -25,11 +25,13 @@ record LimitSettings(List<Kind> kinds, List<Double> shares, Duration timeout, Li
                         .map(size -> Double.parseDouble(size) * Settings.share())
                         .toList(),
                 Duration.ofSeconds(Integer.getInteger("bench.timeout", 120)),
-                Stream.concat(Stream.of("-Xmx1g"), words("bench.options", "", " ")).toList(),
+                Stream.concat(Stream.of("-Xmx1g"), words("bench.options", "", " "))
+                        .toList(),
                 Settings.ofSystem().output().resolveSibling("limits.md"));
     }
 
     private static Stream<String> words(String property, String otherwise, String separator) {
-        return Stream.of(System.getProperty(property, otherwise).split(separator)).filter(word -> !word.isEmpty());
+        return Stream.of(System.getProperty(property, otherwise).split(separator))
+                .filter(word -> !word.isEmpty());
     }
 }

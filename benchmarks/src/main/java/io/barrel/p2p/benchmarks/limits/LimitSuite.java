@@ -34,7 +34,8 @@ public final class LimitSuite {
 
     /** Compares each row with those of the same kind and event at a smaller size. */
     private static String ratios(List<Row> rows) {
-        StringBuilder table = new StringBuilder("\n| Kind | Sizes | Event | Loops, ratio | Processes, ratio |\n|---|---|---|---|---|\n");
+        StringBuilder table = new StringBuilder(
+                "\n| Kind | Sizes | Event | Loops, ratio | Processes, ratio |\n|---|---|---|---|---|\n");
         for (Row row : rows) {
             rows.stream()
                     .filter(other -> other.kind == row.kind && other.event == row.event && other.size < row.size)

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures a node's loop from outside. A query of the paths is a short task in the loop's queue, so a stall lies
@@ -16,31 +17,33 @@ final class LoopProbe {
     private static final long RESOLUTION_NANOS = 5_000_000;
 
     private final BarrelP2p node;
-    private final long thread;
 
+    private @Nullable Thread loop;
     private long used;
     private long usedAtAnswer;
     private long longest;
 
-    /** Finds the loop of a node that has started. What the loop has done until now counts as one stretch. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a probe that ends shows as a stall that never ends
+    /** Watches a node that is about to start. What its loop does until it takes queries counts as one stretch. */
+    @SuppressWarnings("FutureReturnValueIgnored") // a query fails when the node stops, which ends the probe
     LoopProbe(BarrelP2p node) {
-        String name = "barrel-p2p-" + node.node().orElseThrow().self().address().port();
         this.node = node;
-        this.thread = Thread.getAllStackTraces().keySet().stream()
-                .filter(candidate -> candidate.getName().equals(name))
-                .findAny()
-                .orElseThrow()
-                .getId();
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(this::probe, 0, RESOLUTION_NANOS, TimeUnit.NANOSECONDS);
     }
 
     private void probe() {
-        if (stretch() >= RESOLUTION_NANOS) {
+        if (node.node().isPresent() && stretch() >= RESOLUTION_NANOS) {
             node.paths().all().toCompletableFuture().join();
             onAnswer();
         }
+    }
+
+    private Thread findLoop() {
+        String name = "barrel-p2p-" + node.node().orElseThrow().self().address().port();
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals(name))
+                .findAny()
+                .orElseThrow();
     }
 
     private synchronized void onAnswer() {
@@ -54,7 +57,10 @@ final class LoopProbe {
 
     /** The CPU time of the loop in nanoseconds; after the end of its thread, the last that was seen. */
     synchronized long used() {
-        used = Math.max(used, THREADS.getThreadCpuTime(thread));
+        if (loop == null) {
+            loop = findLoop();
+        }
+        used = Math.max(used, THREADS.getThreadCpuTime(loop.getId()));
         return used;
     }
 

@@ -28,7 +28,8 @@ final class MapItems implements Items {
 
     @Override
     public BitSet inventory() {
-        return Items.matching(size, item -> map(item).get("key-" + item).orElse("").equals("value-" + item));
+        return Items.matching(
+                size, item -> map(item).get("key-" + item).orElse("").equals("value-" + item));
     }
 
     private ReplicatedMap<String, String> map(int item) {

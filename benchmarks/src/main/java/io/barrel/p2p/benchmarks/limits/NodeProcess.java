@@ -72,10 +72,6 @@ final class NodeProcess {
         return name;
     }
 
-    boolean isAlive() {
-        return process.isAlive();
-    }
-
     String contact() throws Miss, InterruptedException {
         return ask("contact", timeout);
     }
@@ -134,7 +130,10 @@ final class NodeProcess {
         } catch (TimeoutException e) {
             throw new Miss(name + " did not answer `" + command + "` in time", e);
         } catch (ExecutionException e) {
-            throw new Miss(name + " failed at `" + command + "`: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+            throw new Miss(
+                    name + " failed at `" + command + "`: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
         } finally {
             answers.remove(id);
         }

@@ -22,11 +22,14 @@ final class Row {
     Usage usage = Usage.NONE;
     int suspected;
 
-    @Nullable Long heapBytes;
+    @Nullable
+    Long heapBytes;
 
-    @Nullable Long settledNanos;
+    @Nullable
+    Long settledNanos;
 
-    @Nullable Integer lost;
+    @Nullable
+    Integer lost;
 
     /** Whether anything has failed or timed out, so that the figures are not those of the whole event. */
     boolean missed;

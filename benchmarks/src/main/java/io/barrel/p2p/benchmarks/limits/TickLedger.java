@@ -40,19 +40,23 @@ final class TickLedger extends Ledger {
 
     @Override
     void begin(Event event) throws InterruptedException {
-        if (event != Event.START && timetable.spread() == 0) {
-            long earliest = System.currentTimeMillis() + (event == Event.JOIN ? JOIN_LEAD : LEAD);
-            Thread.sleep(timetable.after(0, earliest) - earliest);
+        long now = System.currentTimeMillis();
+        if (event == Event.TICKS) {
+            horizon = now + timetable.period();
+        } else if (event != Event.START && timetable.spread() == 0) {
+            long earliest = now + (event == Event.JOIN ? JOIN_LEAD : LEAD);
+            horizon = horizonAt(earliest);
+            Thread.sleep(horizon - earliest);
+        } else {
+            horizon = horizonAt(now);
         }
-        super.begin(event);
-        horizon = event == Event.TICKS ? System.currentTimeMillis() + timetable.period() : firstHorizon();
         extended = false;
+        super.begin(event);
     }
 
-    /** The next common tick; with ticks that are spread, a second from now. */
-    private long firstHorizon() {
-        long now = System.currentTimeMillis();
-        return timetable.spread() == 0 ? timetable.after(0, now) : now + 1_000;
+    /** The next common tick; with ticks that are spread, a second later. */
+    private long horizonAt(long time) {
+        return timetable.spread() == 0 ? timetable.after(0, time) : time + 1_000;
     }
 
     @Override
@@ -63,7 +67,7 @@ final class TickLedger extends Ledger {
                 return unplanned;
             }
             plannedAt = System.currentTimeMillis();
-            horizon = firstHorizon();
+            horizon = horizonAt(plannedAt);
         }
         if (!extended) {
             horizon = Math.max(horizon, System.currentTimeMillis());

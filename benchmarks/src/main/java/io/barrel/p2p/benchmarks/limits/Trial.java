@@ -6,8 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-
-/** Takes one cluster through the events, and measures each. */
+/** Causes one event in a cluster, and measures it. */
 final class Trial {
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -34,7 +33,8 @@ final class Trial {
     }
 
     /** Measures the events of one kind and size. A start that is missed has no further events. */
-    static void run(Kind kind, int size, LimitSettings settings, Consumer<Row> results) throws IOException, InterruptedException {
+    static void run(Kind kind, int size, LimitSettings settings, Consumer<Row> results)
+            throws IOException, InterruptedException {
         Ledger ledger = kind.ledger(size);
         try (Cluster cluster = new Cluster(kind, size, ledger, settings)) {
             for (Event event : kind.events()) {
@@ -91,6 +91,7 @@ final class Trial {
             case JOIN -> {
                 begin();
                 cluster.add(1);
+                await("the new node did not join", this::areReady);
             }
             case KILL -> {
                 NodeProcess victim = busiest(0);

@@ -14,7 +14,8 @@ record Usage(long loop, long process, long stall) {
     static final Usage NONE = new Usage(0, 0, 0);
 
     static Usage parse(String text) {
-        long[] values = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+        long[] values =
+                Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
         return new Usage(values[0], values[1], values[2]);
     }
 
