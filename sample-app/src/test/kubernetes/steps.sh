@@ -40,7 +40,7 @@ http() { curl -sf -m 20 -H 'Content-Type: application/json' "${@:3}" "http://$(i
 
 # These steps edit and apply the scenario's copy of the manifests.
 
-# Usage: take_manifests RELEASE, or "" for today's. The releases had no manifests of their own for a database.
+# Usage: take_manifests RELEASE, or "" for today's. Before 43d6d32, there were no manifests for a database.
 take_manifests() {
     rm -r deploy/kubernetes*
     if [ -z "$1" ]; then
@@ -49,14 +49,14 @@ take_manifests() {
         git -C "$PROJECT" archive "$1" 'deploy/kubernetes*' | tar x || fail "the history lacks $1"
     fi
     case $CHOICE@$1 in
-        database@) MANIFESTS=deploy/kubernetes-database ;;
+        database@ | database@43d6d32) MANIFESTS=deploy/kubernetes-database ;;
         volumes@*) MANIFESTS=deploy/kubernetes ;;
         *) MANIFESTS=deploy/kubernetes-deployment ;;
     esac
     if [ $CHOICE = database ]; then
         add_data_source
         set_variable BARREL_P2P_JDBC_INITIALIZESCHEMA always
-        [ -z "$1" ] || set_variable BARREL_P2P_JDBC_ENABLED true
+        [ $MANIFESTS = deploy/kubernetes-database ] || set_variable BARREL_P2P_JDBC_ENABLED true
     fi
 }
 

@@ -23,10 +23,11 @@ public enum Release {
     V_E3651F1("e3651f1"),
     V_1538250("1538250"),
     V_3BBCB1F("3bbcb1f"),
-    V_673E330("673e330");
+    V_673E330("673e330"),
+    V_43D6D32("43d6d32");
 
     /** The only one whose nodes can be in a cluster with current ones, and whose core and starter are kept. */
-    public static final Release PREVIOUS = V_673E330;
+    public static final Release PREVIOUS = V_43D6D32;
 
     private final String id;
 
