@@ -22,6 +22,10 @@ import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.revocation.Revocation;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.JobStatus;
+import io.barrel.p2p.schedule.Occurrence;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.AuthStatus;
@@ -50,6 +54,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -314,24 +319,15 @@ class ReleasedDataTests {
         }
     }
 
-    /**
-     * The nodes stopped on 2026-12-31 at 17:43 UTC, and their stores record a short downtime as a negative time. Three
-     * more directories have the files that this release introduced.
-     */
+    /** The nodes stopped on 2026-12-31 at 17:43 UTC, and their stores record a short downtime as a negative time. */
     @Nested
-    class Of673e330 extends WithLaterChanges {
+    class Of673e330 extends WithNextKeyAndReset {
 
         private static final Keys KEYS = new Keys(
                 "f0a0c47994e20cce3bef3c69402a09b10d9b38d1a9152fae59b08c42e1c57007",
                 "d01ba27ffa7f0f897dec27bb12dc7ea43e4e08052b134aa6b7d074125102081b",
                 "a1ee6e32172d6c1cb61611753ae8e0b796c115821df1489fe6eb0af3702d4312",
                 "561298b51e115d686f293448d5a82c7bab49e082f46398f5a1bf0f4dd31f7479");
-
-        private static final String NEXT_KEY = "08b4d9cb80f28088f77fcdc6173b049fdb397f011cb5e2cf988b16097ea8b9d1";
-
-        private static final NodeId HUB = NodeId.of("hub@released");
-        private static final NodeId BRANCH = NodeId.of("branch@released");
-        private static final NodeId POD = NodeId.of("pod@released");
 
         Of673e330() {
             super(
@@ -341,6 +337,108 @@ class ReleasedDataTests {
                     "2026-12-31T17:42:35Z",
                     "2026-12-31T17:42:41.157Z");
         }
+
+        @Override
+        String nextKey() {
+            return "08b4d9cb80f28088f77fcdc6173b049fdb397f011cb5e2cf988b16097ea8b9d1";
+        }
+
+        @Override
+        String resetFile() {
+            return "reset-20261231T174340Z.db";
+        }
+    }
+
+    /**
+     * The nodes stopped on 2027-01-01 at 14:16 UTC. In one more directory, a reminder and a job have failed once, with
+     * a backoff of a week. The handlers of these tests have the default backoff.
+     */
+    @Nested
+    class Of43d6d32 extends WithNextKeyAndReset {
+
+        private static final Keys KEYS = new Keys(
+                "b8d59118371d64d05133732926ae19565d81519fe8cc525519c1ded67b218162",
+                "2c69ecb8077c506706746b287c3c2c3c2445d0e27d6ae42c0dc95ac6e4474124",
+                "afa6606ffe5ee3b52839c608ca152ef1b9e650a2d91b70bbd952a073949d513a",
+                "587589ffb79c73c4d6bb0e7e1eea0f092aca521df17f4abea2082e01e4c7e46a");
+
+        private static final NodeId POST = NodeId.of("post@released");
+        private static final Instant LETTER_IS_DUE = Instant.parse("2027-01-08T14:17:03.124Z");
+        private static final Instant SWEEP_IS_DUE = Instant.parse("2027-01-08T14:17:05.304Z");
+
+        private final List<String> runs = new CopyOnWriteArrayList<>();
+
+        Of43d6d32() {
+            super(
+                    Release.V_43D6D32,
+                    KEYS,
+                    "2027-01-01T14:15:23.962Z",
+                    "2027-01-01T14:15:30Z",
+                    "2027-01-01T14:15:36.091Z");
+        }
+
+        @Override
+        String nextKey() {
+            return "27579170b5b7f32be7e4a70b7a10fe1f8a491ec9cfb71065c405a5657e858d82";
+        }
+
+        @Override
+        String resetFile() {
+            return "reset-20270101T141639Z.db";
+        }
+
+        @Test
+        void retriesWaitForTheirStoredTime() {
+            BarrelP2p post = startWorking(nextDay);
+
+            // These show that the node has begun to work.
+            post.reminders().schedule("letters", "bob", Reminder.in(Duration.ofSeconds(1)));
+            post.schedules().schedule("stamp", Recurrence.every(Duration.ofSeconds(1)), this::note);
+            await().atMost(AWAIT_TIMEOUT).until(() -> runs.containsAll(List.of("bob 1", "stamp 1")));
+
+            assertThat(runs).containsOnly("bob 1", "stamp 1");
+            assertThat(post.reminders().find("letters", "ada").flatMap(ReminderStatus::next))
+                    .hasValue(LETTER_IS_DUE);
+            assertThat(post.schedules().jobs())
+                    .extracting(JobStatus::name, JobStatus::next)
+                    .contains(tuple("sweep", Optional.of(SWEEP_IS_DUE)));
+        }
+
+        @Test
+        void retriesRunAsSecondAttemptsWhenTheyAreDue() {
+            startWorking(new SkippingClock(SWEEP_IS_DUE));
+
+            await().atMost(AWAIT_TIMEOUT)
+                    .untilAsserted(() -> assertThat(runs).containsExactlyInAnyOrder("ada 2 dear", "sweep 2"));
+        }
+
+        private BarrelP2p startWorking(SkippingClock clock) {
+            BarrelP2p post = start(POST, clock);
+            post.reminders().handle("letters", this::note);
+            post.schedules().schedule("sweep", Recurrence.every(Duration.ofDays(3_450)), this::note);
+            return post;
+        }
+
+        private void note(Occurrence run) {
+            runs.add((run.job() + " " + run.attempt() + " " + StandardCharsets.UTF_8.decode(run.payload())).strip());
+        }
+    }
+
+    /** Three more directories have a next key, a {@code node.served} and a reset file. */
+    abstract class WithNextKeyAndReset extends WithLaterChanges {
+
+        private static final NodeId HUB = NodeId.of("hub@released");
+        private static final NodeId BRANCH = NodeId.of("branch@released");
+        private static final NodeId POD = NodeId.of("pod@released");
+
+        WithNextKeyAndReset(Release release, Keys keys, String renewedFor, String firstTick, String pausedSince) {
+            super(release, keys, renewedFor, firstTick, pausedSince);
+        }
+
+        /** The fingerprint of the key to which the branch has rotated. */
+        abstract String nextKey();
+
+        abstract String resetFile();
 
         /** The hub was given the next key of the branch, which has rotated to it since. */
         @Test
@@ -352,13 +450,13 @@ class ReleasedDataTests {
                             .build());
             BarrelP2p hub = launch(HUB, new WallClockRuntime(nextDay), strict);
             assertThat(hub.trustStore().find(BRANCH).map(Pin::nextKey).map(PublicKey::fingerprint))
-                    .hasValue(NEXT_KEY);
+                    .hasValue(nextKey());
 
             launch(BRANCH, new WallClockRuntime(nextDay), strict.contactNodes(List.of(contact(hub))));
 
             await().atMost(AWAIT_TIMEOUT).until(() -> hub.roster().count(MemberStatus.ALIVE) == 2);
             assertThat(hub.trustStore().find(BRANCH).map(Pin::publicKey).map(PublicKey::fingerprint))
-                    .hasValue(NEXT_KEY);
+                    .hasValue(nextKey());
         }
 
         @Test
@@ -383,12 +481,11 @@ class ReleasedDataTests {
         /** The node wrote one value, was reset with its database, and wrote another. */
         @Test
         void resetFileIsImported() {
-            String file = "reset-20261231T174340Z.db";
             BarrelP2p pod = startSynchronized(POD);
             assertThat(snapshot(pod, "ledger")).isEqualTo(Map.of("since", "written"));
-            assertThat(pod.backups().files()).map(BackupFile::name).containsExactly(file);
+            assertThat(pod.backups().files()).map(BackupFile::name).containsExactly(resetFile());
 
-            pod.backups().importFile(file, ImportMode.KEEP_VERSIONS);
+            pod.backups().importFile(resetFile(), ImportMode.KEEP_VERSIONS);
 
             assertThat(snapshot(pod, "ledger")).isEqualTo(Map.of("before", "written", "since", "written"));
         }

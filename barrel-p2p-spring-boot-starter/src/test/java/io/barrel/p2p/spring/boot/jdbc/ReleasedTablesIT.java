@@ -134,6 +134,14 @@ class ReleasedTablesIT {
     }
 
     @Nested
+    class Of43d6d32 extends WithAnEmptyDisk {
+
+        Of43d6d32() {
+            super(Release.V_43D6D32, LocalDate.parse("2027-01-01"), 117_887_023_295_561_728L);
+        }
+    }
+
+    @Nested
     class WithADirectoryOf3bbcb1f extends WithADirectory {
 
         WithADirectoryOf3bbcb1f() {
@@ -154,6 +162,14 @@ class ReleasedTablesIT {
 
         WithADirectoryOf673e330() {
             super(Release.V_673E330, LocalDate.parse("2026-12-31"), "set-aside-20261231T175839Z_2.db");
+        }
+    }
+
+    @Nested
+    class WithADirectoryOf43d6d32 extends WithADirectory {
+
+        WithADirectoryOf43d6d32() {
+            super(Release.V_43D6D32, LocalDate.parse("2027-01-01"), "set-aside-20270101T141929Z_2.db");
         }
     }
 
