@@ -71,7 +71,7 @@ final class PayloadComparison {
         complete &= read != UNTYPED;
         boolean transferred = field == null || field.transferred();
         boolean equal;
-        if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH) {
+        if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH || isEqualJdkValue(sent, read)) {
             equal = true;
         } else if (mayBeLazy(sent) && (mayBeLazy(read) ? !transferred : isEmpty(read))) {
             // Nothing shows that Jackson has loaded it, so it stays closed.
@@ -99,14 +99,15 @@ final class PayloadComparison {
     }
 
     private List<@Nullable StateField> compareFields(Object sent, Object copy, @Nullable StateField parent, int depth) {
+        JsonShape shape = check.shape(sent.getClass());
         Object read = check.shape(copy.getClass()).opaque ? check.copyAsOwnClass(sent) : copy;
         Map<String, StateField> readFields = check.shape(read.getClass()).fields;
         List<@Nullable StateField> differences = new ArrayList<>();
-        check.shape(sent.getClass()).fields.forEach((name, field) -> {
+        shape.fields.forEach((name, field) -> {
             StateField other = readFields.get(name);
             // A class of the receiver's own may lack fields on purpose. A base class loses them.
             boolean counts = read == UNTYPED
-                    ? check.shape(sent.getClass()).writtenEmpty
+                    ? shape.writtenEmpty
                     : other != null || read.getClass().isInstance(sent);
             if (counts && (parent == null || !parent.ignores(name))) {
                 StateField named = parent == null || parent.transferred() ? field : parent;
@@ -142,6 +143,11 @@ final class PayloadComparison {
         return Collections.unmodifiableList(differences);
     }
 
+    /** Text, numbers and times, which make up most of a payload, and whose {@code equals} can be trusted. */
+    private static boolean isEqualJdkValue(@Nullable Object sent, @Nullable Object read) {
+        return sent != null && ClassUtil.isJDKClass(sent.getClass()) && sent instanceof Comparable && sent.equals(read);
+    }
+
     /** Values of different classes are compared by their JSON: where no type is declared, a time arrives as text. */
     private boolean isSameValue(Object sent, Object read) {
         boolean sameClass = sent.getClass() == read.getClass();
@@ -149,9 +155,6 @@ final class PayloadComparison {
             return Double.valueOf(sent.toString()).equals(Double.valueOf(read.toString()));
         }
         boolean jdk = ClassUtil.isJDKClass(sent.getClass());
-        if (jdk && sent instanceof Comparable && sent.equals(read)) {
-            return true;
-        }
         return (jdk && text(sent).equals(text(read)))
                 || (!(jdk && sameClass) && check.json(sent).equals(check.json(read)));
     }
