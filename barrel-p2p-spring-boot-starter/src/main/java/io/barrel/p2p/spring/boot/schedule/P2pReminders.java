@@ -16,7 +16,6 @@ import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
-import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -111,17 +110,12 @@ public final class P2pReminders {
         Reminder complete = reminder.payload(RawPayload.bytes(bytes.duplicate()));
         ConvertedPayload listener = listeners.apply(topic).orElse(null);
         String refusal = "The reminder of the topic " + topic + " is refused, because ";
-        if (check != null && payload != null) {
-            Type type = listener == null ? payload.getClass() : listener.type();
-            if (check.isSound(payload, type)) {
-                return complete;
-            }
-            check.refusalOfReminder(payload, bytes, type).ifPresent(loss -> {
-                throw new IllegalArgumentException(refusal + loss);
-            });
-        }
         try {
-            if (listener != null) {
+            if (check != null && payload != null) {
+                check.refusalOfReminder(payload, bytes, listener).ifPresent(loss -> {
+                    throw new IllegalArgumentException(refusal + loss);
+                });
+            } else if (listener != null) {
                 listener.of(bytes.asReadOnlyBuffer());
             }
         } catch (PayloadException e) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
+import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -93,7 +95,7 @@ public final class PayloadCheck {
     }
 
     /** Whether a payload is known to arrive whole as a type, without a look at it. */
-    public boolean isSound(Object payload, Type type) {
+    boolean isSound(Object payload, Type type) {
         return payload.getClass() == type && sound.getOrDefault(payload.getClass(), false);
     }
 
@@ -127,24 +129,47 @@ public final class PayloadCheck {
     /**
      * Compares the payload of a reminder. Returns the cause and the fix if it loses state and is written as
      * <code>{}</code>. Other losses only warn, because a lost field cannot be told from a memoized one.
+     *
+     * @param listener null if this application has none, so that the payload is read as its own class
+     * @throws PayloadException if the listener cannot read it
      */
-    public Optional<String> refusalOfReminder(Object payload, ByteBuffer json, Type type) {
+    public Optional<String> refusalOfReminder(Object payload, ByteBuffer json, @Nullable ConvertedPayload listener)
+            throws PayloadException {
+        Type type = listener == null ? payload.getClass() : listener.type();
+        if (isSound(payload, type)) {
+            return Optional.empty();
+        }
         awaitClockTick(payload);
-        return compare(payload, type, isVerbatim(payload) ? payload : read(json, type))
-                .filter(loss -> isWrittenEmpty(payload, json));
+        Object copy = isVerbatim(payload) ? UNTYPED : read(json, type);
+        Optional<String> refusal = compare(payload, type, copy).filter(loss -> isWrittenEmpty(payload, json));
+        boolean hasCopy = copy != null && copy != UNTYPED;
+        // A copy from the listener's own converter proves that the listener can read the payload.
+        if (refusal.isEmpty() && listener != null && !(hasCopy && converter.equals(listener.converter()))) {
+            listener.of(json.asReadOnlyBuffer());
+        }
+        return refusal;
     }
 
     /** As {@link #refusalOfReminder}, but also refuses a value that the type cannot read. Each value is read. */
     public Optional<String> refusalOfEntry(Object value, ByteBuffer json, Type type) {
         awaitClockTick(value);
         try {
-            Object copy = converter.convert(json, type);
+            Object copy;
+            DatabindException unknownValue = null;
+            try {
+                copy = converter.convertStrictly(json, type);
+            } catch (DatabindException e) {
+                // The ordinary read leaves out unknown subtypes, which are meant to come from another release.
+                copy = converter.convert(json, type);
+                unknownValue = e;
+            }
             if (copy == null) {
                 return Optional.of(JsonFailures.notAnEntry(value.getClass(), type));
             }
             Optional<String> loss = compare(value, type, copy);
-            // The ordinary read leaves out unknown subtypes, which are meant to come from another release.
-            loss.ifPresent(any -> converter.convertStrictly(json, type));
+            if (loss.isPresent() && unknownValue != null) {
+                throw unknownValue;
+            }
             return loss.filter(any -> isWrittenEmpty(value, json));
         } catch (JacksonException e) {
             return Optional.of(JsonFailures.explain(e).orElse(JsonFailures.notAnEntry(value.getClass(), type)));
@@ -216,7 +241,11 @@ public final class PayloadCheck {
     }
 
     JsonShape shape(Type type) {
-        return shapes.computeIfAbsent(type, key -> new JsonShape(mapper.constructType(key), mapper, allFields));
+        // A comparison asks for each object, and computeIfAbsent may lock even if the key is present.
+        JsonShape known = shapes.get(type);
+        return known != null
+                ? known
+                : shapes.computeIfAbsent(type, key -> new JsonShape(mapper.constructType(key), mapper, allFields));
     }
 
     /** Those of a type and of the types nested in it. */

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -28,6 +29,7 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -711,6 +713,31 @@ class PayloadCheckTests {
                 .isPresent();
     }
 
+    static class Memoizing {
+        static final AtomicInteger created = new AtomicInteger();
+
+        public String id = "a";
+        private String label;
+
+        Memoizing() {
+            created.incrementAndGet();
+        }
+    }
+
+    @Test
+    void entryThatLosesAFieldIsReadOnce() {
+        Memoizing value = new Memoizing();
+        value.label = SECRET;
+        ByteBuffer json = converter.write(value, Memoizing.class);
+        Memoizing.created.set(0);
+
+        assertThat(converter.check().refusalOfEntry(value, json, Memoizing.class))
+                .isEmpty();
+
+        assertThat(problems.snapshot()).singleElement().asString().contains("its field label");
+        assertThat(Memoizing.created).hasValue(1);
+    }
+
     @Test
     void cycleIsNamed() {
         TypedPayloads payloads = new TypedPayloads(converter, converter, "the payload");
@@ -774,8 +801,8 @@ class PayloadCheckTests {
     }
 
     private Optional<String> store(Object payload) {
-        Class<?> type = payload.getClass();
-        return converter.check().refusalOfReminder(payload, converter.write(payload, type), type);
+        ByteBuffer json = converter.write(payload, payload.getClass());
+        return assertDoesNotThrow(() -> converter.check().refusalOfReminder(payload, json, null));
     }
 
     private void send(Object payload) {
