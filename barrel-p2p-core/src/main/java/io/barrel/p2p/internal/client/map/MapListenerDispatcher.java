@@ -70,13 +70,22 @@ final class MapListenerDispatcher<K, V> {
         return map.name();
     }
 
+    /** The only serialized key that concerns the listener; null if there may be others. */
+    @Nullable
+    ByteString exactKey() {
+        return only == null || only.serialized().identity() != null
+                ? null
+                : only.serialized().form();
+    }
+
     /** The values of these keys have changed. */
     void notifyOf(Collection<ByteString> keys) {
-        if (only == null || only.serialized().identity() != null) {
+        ByteString exact = exactKey();
+        if (exact == null) {
             // Which key a form stands for is found out later: this may be the loop.
             keys.forEach(this::enqueue);
-        } else if (keys.contains(only.serialized().form())) {
-            enqueue(only.serialized().form());
+        } else if (keys.contains(exact)) {
+            enqueue(exact);
         }
         scheduleDrain();
     }

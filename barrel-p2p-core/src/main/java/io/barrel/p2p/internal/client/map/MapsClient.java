@@ -26,12 +26,9 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,8 +47,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private final NotRunning notRunning;
     private final FailureReporter failures;
     private final DelayScheduler retries = new DelayScheduler("barrel-p2p-map-retries");
-    private final List<MapListenerDispatcher<?, ?>> listeners = new CopyOnWriteArrayList<>();
-    private final Map<String, List<MapListenerDispatcher<?, ?>>> listenersByMap = new ConcurrentHashMap<>();
+    private final MapListeners listeners = new MapListeners();
     private final UnreadableEntries unreadable = new UnreadableEntries();
     private final PendingWrites<ByteString, ByteString> pending = new PendingWrites<>();
     private final PendingWrites<Object, ByteString> pendingForms = new PendingWrites<>();
@@ -186,16 +182,9 @@ public final class MapsClient implements ReplicatedMaps, Capability {
             MapClient<K, V> map, MapListenerDispatcher.@Nullable OneKey<K> only, MapListener<K, V> listener) {
         MapListenerDispatcher<K, V> listening = new MapListenerDispatcher<>(map, only, listener, executor, this::retry);
         listeners.add(listening);
-        listenersByMap.compute(map.name(), (name, known) -> {
-            List<MapListenerDispatcher<?, ?>> ofMap = known == null ? new CopyOnWriteArrayList<>() : known;
-            ofMap.add(listening);
-            return ofMap;
-        });
         running().ifPresent(view -> listening.notifyOf(view.keys(map.name())));
         return () -> {
             listeners.remove(listening);
-            listenersByMap.computeIfPresent(
-                    map.name(), (name, ofMap) -> ofMap.remove(listening) && ofMap.isEmpty() ? null : ofMap);
             listening.close();
         };
     }
@@ -214,7 +203,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
             MapsView now = view(node);
             MapsView before = latest;
             latest = now;
-            listeners.forEach(listening -> listening.restart(now.keys(listening.map())));
+            listeners.all().forEach(listening -> listening.restart(now.keys(listening.map())));
             if (before != null) {
                 // The node has read its disk by then. If it stops before, nothing is known to be removed.
                 node.awaitOnDisk(MapsReplica.NAME).thenRun(() -> notifyOfRemoved(before, now));
@@ -225,7 +214,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     /** The node stops, and the grace period of listeners is over. No further call begins until the next start. */
     @Override
     public void onGraceExpired() {
-        listeners.forEach(MapListenerDispatcher::suspend);
+        listeners.all().forEach(MapListenerDispatcher::suspend);
     }
 
     /** The node has stopped. Listeners go on with its next start. */
@@ -236,7 +225,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     /** Values may have expired while the node was stopped. */
     private void notifyOfRemoved(MapsView before, MapsView now) {
-        for (MapListenerDispatcher<?, ?> listening : listeners) {
+        for (MapListenerDispatcher<?, ?> listening : listeners.all()) {
             String map = listening.map();
             listening.notifyOf(before.keys(map).stream()
                     .filter(key -> now.get(map, key) == null)
@@ -247,11 +236,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof MapNotice mapNotice) {
-            mapNotice.changed().forEach((map, keys) -> {
-                for (MapListenerDispatcher<?, ?> listening : listenersByMap.getOrDefault(map, List.of())) {
-                    listening.notifyOf(keys);
-                }
-            });
+            mapNotice.changed().forEach(listeners::notifyOf);
         }
     }
 
