@@ -10,7 +10,7 @@ package io.barrel.p2p.internal.state.claim;
  * @param preempt whether a holder with a lower priority gives way to this node
  * @param minimumCandidates this node holds a seat only while the group has at least this many participants that are not
  *     suspected
- * @param releaseMillis how long the application may take to finish with a seat that moves
+ * @param releaseMillis how long the application may take to finish with a seat that moves; with 0, it is not asked
  * @param exclusive whether this node does the work only under a lease
  */
 public record ClaimOptions(

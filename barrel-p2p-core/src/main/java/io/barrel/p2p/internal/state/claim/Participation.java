@@ -433,14 +433,18 @@ final class Participation {
                     wakeAt(local.due());
                 }
             } else if (successor != null && !successor.equals(self)) {
-                release(seat, local, now);
+                release(seat, local, successor, now);
             }
         }
     }
 
-    private void release(int seat, LocalSeat local, long now) {
+    private void release(int seat, LocalSeat local, NodeId successor, long now) {
         if (now < candidatesSince + STABLE_MILLIS) {
             wakeAt(candidatesSince + STABLE_MILLIS);
+            return;
+        }
+        if (options.releaseMillis() == 0) {
+            handOverSeat(seat, successor, LossReason.MOVED, now);
             return;
         }
         long due = now + options.releaseMillis();

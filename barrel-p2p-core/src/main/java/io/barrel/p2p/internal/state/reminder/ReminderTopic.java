@@ -216,8 +216,9 @@ public final class ReminderTopic {
             updateInUse();
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
+            // A seat moves at once. Runs in progress end here, and the next holder can see them.
             ClaimOptions options = new ClaimOptions(
-                    SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 10_000, ports.alwaysLeased());
+                    SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 0, ports.alwaysLeased());
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), options, false)));
         }
     }
@@ -247,16 +248,8 @@ public final class ReminderTopic {
     /** This node got or lost a seat. */
     void onSeatNotice(SeatNotice notice) {
         int seat = notice.seat();
-        if (!handled || seat < 0 || seat >= SEATS) {
-            return;
-        }
-        if (!ports.alwaysLeased()) {
+        if (handled && seat >= 0 && seat < SEATS && !ports.alwaysLeased()) {
             setHeld(seat, notice instanceof SeatNotice.Granted);
-        }
-        if (notice instanceof SeatNotice.Releasing) {
-            // Runs in progress end here. The next holder can see them.
-            outputs.accept(new StateOutput.SubmitCommand(
-                    new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
         }
     }
 

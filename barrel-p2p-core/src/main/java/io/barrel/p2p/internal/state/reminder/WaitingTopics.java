@@ -98,7 +98,8 @@ final class WaitingTopics {
         if (limited.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long since = heldUpSince(longestFirst.first(name -> !quotas.threadHolders().contains(name)));
+        long since =
+                heldUpSince(longestFirst.first(name -> !quotas.threadHolders().contains(name)));
         for (String name : quotas.threadHolders()) {
             since = Math.min(since, heldUpSince(name));
         }

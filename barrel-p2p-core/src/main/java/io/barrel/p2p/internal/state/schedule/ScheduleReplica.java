@@ -325,7 +325,9 @@ public final class ScheduleReplica implements DurableState {
         RunLimit former = quotas.limit();
         quotas.setLimit(limit);
         scheduler.taskRunner().onLimitChanged();
-        (limit.max() == former.max() ? difference(limit.jobs(), former.jobs()) : limit.jobs().stream().sorted())
+        (limit.max() == former.max()
+                        ? difference(limit.jobs(), former.jobs())
+                        : limit.jobs().stream().sorted())
                 .forEach(changed::addInBulk);
         difference(limit.topics(), former.topics()).forEach(reminders::onLimitChanged);
     }

@@ -155,7 +155,8 @@ public final class TaskRunner {
 
     /** Whether {@link #pollWaiting} has a task, as when the last one that it returned was skipped. */
     public boolean canResume() {
-        return hasWaiting() && !waiting.startable(Math.min(1, runs.freeThreads())).isEmpty();
+        return hasWaiting()
+                && !waiting.startable(Math.min(1, runs.freeThreads())).isEmpty();
     }
 
     /** Removes and returns the waiting tasks for which there is a thread now. */
