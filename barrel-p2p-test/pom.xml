@@ -101,6 +101,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>net.bytebuddy</groupId>
+                    <artifactId>byte-buddy</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.knowm.xchart</groupId>
                     <artifactId>xchart</artifactId>
                     <scope>test</scope>

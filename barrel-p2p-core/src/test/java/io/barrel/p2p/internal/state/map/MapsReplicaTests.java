@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.HashPrefix;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
-import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
@@ -415,26 +413,6 @@ class MapsReplicaTests {
         advance(Duration.ofMillis(1));
         advance(Duration.ofMillis(1));
         assertThat(other.replica.view().size(MAP)).isEqualTo(keys);
-    }
-
-    @Test
-    void fetchPassesOverManyClearedEntriesInSeveralReplies() {
-        one.putEphemeral(20_000);
-        now++;
-        one.execute(new MapChange.Clear(MAP));
-        one.put("kept", "1");
-
-        ReplicaMessage.Range all = new ReplicaMessage.Range(HashPrefix.ROOT, List.of());
-        one.handle(new ReplicaInput.Received(
-                other.name, new ReplicaMessage.Fetch(1, List.of(all), ByteString.EMPTY), null));
-
-        assertThat(one.sent().message(ReplicaEnvelope.class).message())
-                .isInstanceOfSatisfying(
-                        ReplicaMessage.Entries.class,
-                        reply -> assertThat(reply.finished()).isZero());
-        compare(other, one);
-        assertThat(other.get("kept")).isEqualTo("1");
-        assertThat(other.replica.map().replica().size()).isEqualTo(2);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -32,11 +33,13 @@ import io.barrel.p2p.schedule.RemindersUnattended;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -175,18 +178,74 @@ class ReminderSchedulerTests {
     }
 
     @Test
-    void seatIsHandedOverAtOnceThoughAHandlerIsRunning() {
+    void runEndsHereThoughItsSeatHasMoved() {
         have("t");
         schedule("t", "a", Duration.ofSeconds(1));
         advance(Duration.ofSeconds(1));
         TaskNotice.Run run = notices(TaskNotice.Run.class).get(0);
         int seat = ReminderTopic.seat("a");
-        handle(new StateInput.Notified(new SeatNotice.Releasing("reminder:t", seat, new Fence(1, SELF))));
-        assertThat(outputs)
-                .contains(new StateOutput.SubmitCommand(
-                        new ClaimCommand.ReleasedAll("reminder:t", Map.of(seat, new Fence(1, SELF)))));
+        handle(new StateInput.Notified(new SeatNotice.Lost("reminder:t", seat, new Fence(1, SELF), LossReason.MOVED)));
+        assertThat(notices(TaskNotice.Intervene.class)).isEmpty();
         end(run, RunResult.DONE);
         assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isFinished);
+    }
+
+    @Test
+    void topicThatQuitsForgetsItsWaitingReminders() {
+        have("t");
+        for (String name : List.of("a", "b", "c", "d")) {
+            schedule("t", name, Duration.ofSeconds(1));
+        }
+        advance(Duration.ofSeconds(1));
+        List<TaskNotice.Run> runs = notices(TaskNotice.Run.class);
+        submit(new ReminderCommand.Quit("t"));
+        runs.forEach(run -> end(run, RunResult.DONE));
+
+        assertThat(runs).hasSize(2);
+        assertThat(replica)
+                .extracting("reminders.topics.t.taskRunner.admitted", InstanceOfAssertFactories.SET)
+                .isEmpty();
+    }
+
+    @Test
+    void topicsThatWaitForAThreadTakeTurns() {
+        List<String> topics = List.of("a", "b", "c", "d", "e");
+        for (String topic : topics) {
+            have(topic);
+            for (int i = 0; i < 4; i++) {
+                schedule(topic, "r" + i, Duration.ofSeconds(1));
+            }
+        }
+        advance(Duration.ofSeconds(1));
+        Deque<TaskNotice.Run> running = new ArrayDeque<>(notices(TaskNotice.Run.class));
+        List<String> served = new ArrayList<>();
+        while (!running.isEmpty()) {
+            served.add(running.element().topic());
+            end(running.remove(), RunResult.DONE);
+            running.addAll(notices(TaskNotice.Run.class));
+        }
+
+        assertThat(served).hasSize(20);
+        assertThat(served.subList(5, 10)).containsExactlyInAnyOrderElementsOf(topics);
+    }
+
+    @Test
+    void backlogOfOneTopicDoesNotHoldUpTheNext() {
+        have("a");
+        have("z");
+        for (int i = 0; i < 10 * ReviewQueue.BATCH; i++) {
+            schedule("a", "r" + i, Duration.ofSeconds(10));
+        }
+        schedule("z", "r", Duration.ofSeconds(10));
+        finish();
+
+        advance(Duration.ofSeconds(10));
+        advance(Duration.ofMillis(1));
+        end(notices(TaskNotice.Run.class).get(0), RunResult.DONE);
+
+        assertThat(notices(TaskNotice.Run.class))
+                .extracting(TaskNotice.Run::topic)
+                .containsExactly("z");
     }
 
     @Test
