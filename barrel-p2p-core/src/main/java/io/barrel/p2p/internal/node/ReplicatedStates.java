@@ -80,7 +80,7 @@ final class ReplicatedStates {
     private boolean refusesWrites;
     private boolean displaced;
     private @Nullable StateCommand executing;
-
+    private int queuedCommands;
     /** What states have written and not broadcast, by their names, while several commands are applied; else null. */
     private @Nullable Map<String, BroadcastCoalescer> written;
 
@@ -314,17 +314,9 @@ final class ReplicatedStates {
         }
     }
 
-    /** Enqueues commands, and broadcasts what each state writes for them in as few messages as possible. */
     void enqueue(NodeInput.Execute input, long now) {
-        List<StateCommand> commands = input.commands();
         backlog = input.backlog();
-        if (commands.size() == 1) {
-            enqueue(commands.get(0), now);
-            return;
-        }
-        context.steps.add(() -> written = new LinkedHashMap<>());
-        commands.forEach(command -> enqueue(command, now));
-        context.steps.add(this::broadcast);
+        input.commands().forEach(command -> enqueue(command, now));
     }
 
     private void broadcast() {
@@ -358,16 +350,26 @@ final class ReplicatedStates {
                 return;
             }
         }
-        context.steps.add(() -> {
-            executing = command;
-            try {
-                state.handle(new StateInput.Execute(command), now);
-            } finally {
-                if (executing != null) {
-                    complete(command, CommandResult.refused("this node could not apply it; see its log"));
-                }
+        queuedCommands++;
+        context.steps.add(() -> execute(state, command, now));
+    }
+
+    /** What the states write while further commands are queued is broadcast in as few messages as possible. */
+    private void execute(ReplicatedState state, StateCommand command, long now) {
+        if (queuedCommands > 1 && written == null) {
+            written = new LinkedHashMap<>();
+        }
+        executing = command;
+        try {
+            state.handle(new StateInput.Execute(command), now);
+        } finally {
+            if (--queuedCommands == 0) {
+                broadcast();
             }
-        });
+            if (executing != null) {
+                complete(command, CommandResult.refused("this node could not apply it; see its log"));
+            }
+        }
     }
 
     private void complete(StateCommand command, CommandResult result) {

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ final class Participations {
         SEAT
     }
 
-    private final Map<String, Participation> all = new TreeMap<>();
+    private final Map<String, Participation> all = new HashMap<>();
     private final DeadlineQueue<String> due = new DeadlineQueue<>(Comparator.naturalOrder());
     private final Map<Leasing, Set<String>> withSeats = new EnumMap<>(Leasing.class);
 
@@ -40,11 +41,11 @@ final class Participations {
 
     /** The names of the groups, in order. */
     Collection<String> groups() {
-        return all.keySet();
+        return all.keySet().stream().sorted().toList();
     }
 
     void forEach(BiConsumer<String, Participation> action) {
-        all.forEach(action);
+        new TreeMap<>(all).forEach(action);
     }
 
     /** Adds a participation, or indexes it again after a review. */
