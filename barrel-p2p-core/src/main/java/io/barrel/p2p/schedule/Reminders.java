@@ -29,7 +29,11 @@ public interface Reminders {
     /** The largest number of reminders in a cluster that are scheduled or have failed. */
     int MAX_REMINDERS = 100_000;
 
-    /** The largest number of topics in a cluster. What differs from reminder to reminder belongs in the name. */
+    /**
+     * The number of topics from which a node refuses reminders in further topics. It counts those with a pending or
+     * failed reminder, or with a handler on that node; a further handler is accepted. What differs from reminder to
+     * reminder belongs in the name.
+     */
     int MAX_TOPICS = 1_000;
 
     /**
