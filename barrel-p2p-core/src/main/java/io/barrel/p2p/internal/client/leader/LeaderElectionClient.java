@@ -14,6 +14,7 @@ import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.claim.LeaderEvents;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Election;
@@ -189,6 +190,11 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
         return campaign != null && campaign.isLedByNonMember();
     }
 
+    /** All nodes have left the election of a lock, so it needs no leader. */
+    private static boolean isUnusedLock(String election, GroupView view) {
+        return election.startsWith(LeaderEvents.LOCK_PREFIX) && view.isHandedOverByAll();
+    }
+
     @Override
     public List<Election> elections() {
         return claims.groups().stream()
@@ -200,7 +206,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                             name,
                             Optional.ofNullable(leader(name, view)),
                             view.participants().stream().map(Participant::node).toList(),
-                            isLedByNonMember(name) ? Duration.ZERO : claims.vacancy(view));
+                            isLedByNonMember(name) || isUnusedLock(name, view) ? Duration.ZERO : claims.vacancy(view));
                 })
                 .toList();
     }

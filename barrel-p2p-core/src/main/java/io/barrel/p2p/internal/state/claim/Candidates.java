@@ -26,6 +26,16 @@ final class Candidates {
         return group.present().keySet().stream().allMatch(self::equals);
     }
 
+    /** As {@link GroupView#isHandedOverByAll}. */
+    static boolean haveAllHandedOver(ClaimGroup group) {
+        for (Claim claim : group.present().values()) {
+            if (claim.eligible() || claim.handOvers().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Another participant that does the work without a lease; null if there is none. */
     static @Nullable NodeId withoutLease(ClaimGroup group, NodeId self) {
         return group.present().entrySet().stream()

@@ -143,7 +143,12 @@ final class ClaimGroup {
         }
         findSuccessors();
         view = new GroupView(
-                holders, participants, Candidates.of(this), sharing(isLive, scopes), vacancies.update(holders, now));
+                holders,
+                participants,
+                Candidates.of(this),
+                sharing(isLive, scopes),
+                vacancies.update(holders, now),
+                Candidates.haveAllHandedOver(this));
     }
 
     /** Leaves the claims of departed members out of later reviews, if they no longer decide who gets a seat. */

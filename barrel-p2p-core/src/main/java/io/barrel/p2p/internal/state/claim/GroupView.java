@@ -13,20 +13,23 @@ public final class GroupView {
 
     /** A group without participants. */
     public static final GroupView NONE =
-            new GroupView(new Fence[0], List.of(), Map.of(), NameSharing.NONE, Long.MAX_VALUE);
+            new GroupView(new Fence[0], List.of(), Map.of(), NameSharing.NONE, Long.MAX_VALUE, false);
 
     private final @Nullable Fence[] holders;
     private final List<Participant> participants;
     private final Map<NodeId, Claim> candidates;
     private final NameSharing sharing;
     private final long vacantSince;
+    private final boolean handedOverByAll;
 
     GroupView(
             @Nullable Fence[] holders,
             List<Participant> participants,
             Map<NodeId, Claim> candidates,
             NameSharing sharing,
-            long vacantSince) {
+            long vacantSince,
+            boolean handedOverByAll) {
+        this.handedOverByAll = handedOverByAll;
         this.candidates = candidates;
         this.vacantSince = vacantSince;
         this.sharing = sharing;
@@ -57,6 +60,11 @@ public final class GroupView {
     /** When the longest current vacancy began, by the monotonic clock; {@link Long#MAX_VALUE} if no seat is free. */
     long vacantSince() {
         return vacantSince;
+    }
+
+    /** Whether each participant takes no seat and announces a hand-over, as it does for a while after it has quit. */
+    public boolean isHandedOverByAll() {
+        return handedOverByAll;
     }
 
     /**
