@@ -26,7 +26,7 @@
         <bench.output>${project.build.directory}/bench/pair.md</bench.output>
         <bench.kinds/>
         <bench.sizes>0.1,1</bench.sizes>
-        <bench.timeout>120</bench.timeout>
+        <bench.timeout>300</bench.timeout>
         <bench.options/>
         <!-- Parameters of the profile load. -->
         <load.main>io.barrel.p2p.benchmarks.load.LoadSuite</load.main>

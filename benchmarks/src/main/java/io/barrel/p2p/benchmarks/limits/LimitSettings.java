@@ -24,7 +24,7 @@ record LimitSettings(List<Kind> kinds, List<Double> shares, Duration timeout, Li
                 words("bench.sizes", "0.1,1", ",")
                         .map(size -> Double.parseDouble(size) * Settings.share())
                         .toList(),
-                Duration.ofSeconds(Integer.getInteger("bench.timeout", 120)),
+                Duration.ofSeconds(Integer.getInteger("bench.timeout", 300)),
                 Stream.concat(Stream.of("-Xmx1g"), words("bench.options", "", " "))
                         .toList(),
                 Settings.ofSystem().output().resolveSibling("limits.md"));
