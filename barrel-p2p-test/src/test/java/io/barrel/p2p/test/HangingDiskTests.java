@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.test.internal.memory.MemoryHost;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.LogCapture;
@@ -90,7 +92,7 @@ class HangingDiskTests {
                 // Each registration has a timestamp beyond those that are reserved on disk.
                 node.p2p()
                         .services()
-                        .register("prices", Map.of(), message -> null)
+                        .register("prices", Map.of(), MessageHandler.replying(Message::payload))
                         .close();
                 cluster.advance(SECOND.multipliedBy(11));
             }
