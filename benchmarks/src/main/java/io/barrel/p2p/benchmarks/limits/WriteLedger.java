@@ -11,6 +11,7 @@ final class WriteLedger extends Ledger {
     private final BitSet acknowledged = new BitSet();
     private final Set<Integer> fired = ConcurrentHashMap.newKeySet();
     private final int count;
+    private int next;
     private final boolean atEachEvent;
 
     private WriteLedger(int count, boolean atEachEvent) {
@@ -35,7 +36,8 @@ final class WriteLedger extends Ledger {
     @Override
     void write(Event event, NodeProcess writer) throws Miss, InterruptedException {
         if (atEachEvent || event == Event.START) {
-            int first = event.ordinal() * count;
+            int first = next;
+            next += count;
             BitSet written = writer.write(first, first + count);
             acknowledged.or(written);
             if (written.cardinality() < count) {

@@ -11,12 +11,14 @@ final class ClaimOwners {
     private final Map<NodeId, Map<String, Long>> incarnations = new HashMap<>();
     private final Map<NodeIncarnation, Integer> counts = new HashMap<>();
 
-    void put(NodeId node, String subject, long incarnation) {
+    /** Returns whether the node had no claim on that subject. */
+    boolean put(NodeId node, String subject, long incarnation) {
         counts.merge(new NodeIncarnation(node, incarnation), 1, Integer::sum);
         Long former = incarnations.computeIfAbsent(node, key -> new HashMap<>()).put(subject, incarnation);
         if (former != null) {
             decrement(node, former);
         }
+        return former == null;
     }
 
     void remove(NodeId node, String subject) {

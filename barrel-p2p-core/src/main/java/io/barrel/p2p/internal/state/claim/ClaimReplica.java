@@ -52,6 +52,7 @@ public final class ClaimReplica extends OwnedState {
     private final Map<String, ClaimGroup> groups = new HashMap<>();
     private final Participations participations = new Participations();
     private final ClaimOwners owners = new ClaimOwners();
+    private final ClaimBursts bursts = new ClaimBursts();
     private final ClaimLiveness liveness = new ClaimLiveness(this::liveness, this::isOfIncarnation);
     private final ReviewQueue changed = new ReviewQueue(this::reviewCost);
     private final ClaimView view;
@@ -114,7 +115,9 @@ public final class ClaimReplica extends OwnedState {
         } else {
             Scope sent = ClaimCodec.scope(value);
             group(name).put(entry, ClaimCodec.decode(value), new ScopedParticipant(entry.owner(), sent));
-            owners.put(entry.owner(), entry.name(), entry.incarnation());
+            if (owners.put(entry.owner(), entry.name(), entry.incarnation()) && isOfTask(name)) {
+                bursts.onNewClaim(now());
+            }
         }
         liveness.prune(entry.owner(), owners::hasClaim);
         changed.add(name);
@@ -223,9 +226,12 @@ public final class ClaimReplica extends OwnedState {
 
     /** Elections and shards do not wait behind thousands of jobs, and their views are never behind the seats. */
     private int reviewCost(String name) {
-        return LeaderEvents.NAMES.matches(name) || ShardEvents.NAMES.matches(name)
-                ? 0
-                : 1 + view.group(name).seats() / SEATS_PER_COST;
+        return isOfTask(name) ? 1 + view.group(name).seats() / SEATS_PER_COST : 0;
+    }
+
+    /** Whether a group is that of a job or a topic. */
+    private static boolean isOfTask(String name) {
+        return !LeaderEvents.NAMES.matches(name) && !ShardEvents.NAMES.matches(name);
     }
 
     private void reviewAll() {
@@ -358,7 +364,9 @@ public final class ClaimReplica extends OwnedState {
             Participation participation = participations.get(name);
             if (participation != null) {
                 long readUntil = ports().pauses().health().readUntil(now());
-                participation.review(group, mayClaim(name, participation), startupGate.linkedSince(), readUntil, now());
+                long linkedSince = startupGate.linkedSince();
+                long quietAt = isOfTask(name) && linkedSince <= now() ? bursts.quietAt() : Long.MIN_VALUE;
+                participation.review(group, mayClaim(name, participation), linkedSince, readUntil, quietAt, now());
                 publishClaim(name, participation, group);
             }
             if (group.isEmpty() && participations.get(name) == null) {

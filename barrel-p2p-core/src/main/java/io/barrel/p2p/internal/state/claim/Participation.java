@@ -226,8 +226,9 @@ final class Participation {
      *
      * @param linkedSince since when this node has a neighbour; {@link Long#MAX_VALUE} if it has none
      * @param readUntil up to when it has read the claims of others, which lies in the past after a pause
+     * @param quietAt as {@link ClaimBursts#quietAt}; it delays only seats that no node has had
      */
-    void review(ClaimGroup known, boolean gateOpen, long linkedSince, long readUntil, long now) {
+    void review(ClaimGroup known, boolean gateOpen, long linkedSince, long readUntil, long quietAt, long now) {
         if (fitness.pollCheckDue(now)) {
             notices.accept(new FitnessCheckRequested(group));
         }
@@ -248,7 +249,7 @@ final class Participation {
             loseAll(LossReason.UNFIT);
         }
         boolean alone = Candidates.isAlone(known, self);
-        settle(alone ? 0 : linkedSince, alone || awaitsLease() ? now : readUntil, now);
+        settle(known, alone ? 0 : linkedSince, alone || awaitsLease() ? now : readUntil, quietAt, now);
         wakeAt(handOvers.announcedUntil());
         Map<NodeId, Claim> candidates = Candidates.of(known);
         if (assignment == null || !assignment.hasCandidates(candidates)) {
@@ -329,12 +330,12 @@ final class Participation {
     /** As {@link ClaimCommand.Unopposed}. */
     void unopposed(ClaimGroup known, long now) {
         if (Candidates.isAlone(known, self)) {
-            settle(0, now + SETTLE_MILLIS, now);
+            settle(known, 0, now + SETTLE_MILLIS, Long.MIN_VALUE, now);
         }
     }
 
     /** Holds the seats that no other node has claimed for long enough. An unreachable node waits for the others. */
-    private void settle(long linkedSince, long readUntil, long now) {
+    private void settle(ClaimGroup known, long linkedSince, long readUntil, long quietAt, long now) {
         if (linkedSince > now) {
             return;
         }
@@ -343,6 +344,9 @@ final class Participation {
                 return local;
             }
             long settled = Math.max(local.due(), linkedSince + SETTLE_MILLIS);
+            if (known.lastHolder(seat) == null) {
+                settled = Math.max(settled, Math.min(quietAt, settled + ClaimBursts.MAX_DELAY_MILLIS));
+            }
             if (settled > readUntil) {
                 wakeAt(settled > now ? settled : now + StartupGate.CHECK_MILLIS);
                 return local;

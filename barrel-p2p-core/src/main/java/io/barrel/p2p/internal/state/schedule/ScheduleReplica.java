@@ -227,6 +227,7 @@ public final class ScheduleReplica implements DurableState {
             review();
             scheduleWakeup();
         }
+        wakeAt(retirement.nextBatchAt(now));
     }
 
     private void onNotice(StateNotice notice) {
@@ -407,10 +408,14 @@ public final class ScheduleReplica implements DurableState {
 
     private void scheduleWakeup() {
         long next = Math.min(deadlines.nextDeadline(), Math.min(drainer.nextCheckAt(), reminders.nextReviewAt()));
-        next = Math.min(next, Math.min(changed.nextBatchAt(now), retirement.nextBatchAt(now)));
+        next = Math.min(next, changed.nextBatchAt(now));
         if (!jobs.all().isEmpty()) {
             next = Math.min(next, unattendedDetector.nextCheckAt());
         }
+        wakeAt(next);
+    }
+
+    private void wakeAt(long next) {
         if (next < wakeAt) {
             wakeAt = next;
             effects.emit(new StateOutput.ScheduleWakeUp(Math.max(0, next - now)));
