@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class UnusedLockTests {
 
-    /** The node that runs out of names hands an election to the other, and announces that after the other has left it. */
+    /** A node that runs out of names hands an election over, and still announces that when the other has left. */
     @Test
     void electionThatAllNodesHaveLeftIsNotReportedAsWithoutALeader() {
         try (InMemoryCluster cluster = TestCluster.builder(2).seed(7).inMemory()) {
