@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process with one node, which {@link NodeProcess} controls. It reads lines of an id, a command and its arguments, and
- * answers each with {@code answer} or {@code failure}, the id and a text. It reports runs and suspicions unasked.
+ * A process with one node, which {@link NodeProcess} controls. It reads lines of an id, a command and its arguments,
+ * and answers each with {@code answer} or {@code failure}, the id and a text. It reports runs and suspicions unasked.
  */
 public final class LimitNode {
 
