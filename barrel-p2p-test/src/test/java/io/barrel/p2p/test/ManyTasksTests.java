@@ -73,7 +73,7 @@ class ManyTasksTests {
 
     /** A real node that is busy with such a burst may not have read the claim of a rival yet. */
     @ParameterizedTest(name = "{0} jobs at a time for {1} ms")
-    @CsvSource({"1, 3000, 1000", "20, 3000, 3500", "20, 15000, 11000"})
+    @CsvSource({"1, 3000, 1000", "20, 15000, 1000", "60, 3000, 3500", "60, 15000, 11000"})
     void newJobGetsItsSeatAfterABurstOfDeclarations(int atATime, int burstMillis, int seatMillis) {
         try (InMemoryCluster cluster = TestCluster.builder(2).seed(7).inMemory()) {
             cluster.advance(Duration.ofSeconds(30));

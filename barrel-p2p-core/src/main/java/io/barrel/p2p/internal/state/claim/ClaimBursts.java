@@ -9,23 +9,14 @@ final class ClaimBursts {
     /** The longest that a burst delays a seat. */
     static final long MAX_DELAY_MILLIS = 10_000;
 
-    /** So many new claims within a second are a burst. The loop takes commands in batches of that size. */
-    private static final int BURST = 16;
+    /** The time that is allowed for reading a new claim. At less than 100 claims a second, it does not add up. */
+    private static final long CLAIM_MILLIS = 10;
 
-    private long windowEndsAt = Long.MIN_VALUE;
-    private int claims;
     private long quietAt = Long.MIN_VALUE;
 
     /** This node or another one has entered a group. */
     void onNewClaim(long now) {
-        if (now >= windowEndsAt) {
-            windowEndsAt = now + Participation.SETTLE_MILLIS;
-            claims = 0;
-        }
-        claims++;
-        if (claims >= BURST) {
-            quietAt = now + Participation.SETTLE_MILLIS;
-        }
+        quietAt = Math.min(Math.max(quietAt, now) + CLAIM_MILLIS, now + Participation.SETTLE_MILLIS);
     }
 
     /** When the latest burst has been over for long enough, unless it goes on. */
