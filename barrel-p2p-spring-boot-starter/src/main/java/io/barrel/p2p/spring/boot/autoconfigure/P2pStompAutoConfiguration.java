@@ -121,7 +121,12 @@ public final class P2pStompAutoConfiguration {
 
             @Bean
             LogoutFilter p2pLogoutFilter(ObjectProvider<StompBridge> bridge) {
-                return new LogoutFilter(bridge);
+                return new LogoutFilter(bridge, LogoutFilter.LATE);
+            }
+
+            @Bean
+            LogoutFilter p2pEarlyLogoutFilter(ObjectProvider<StompBridge> bridge) {
+                return new LogoutFilter(bridge, LogoutFilter.EARLY);
             }
 
             @Bean

@@ -9,15 +9,15 @@ import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.core.annotation.Order;
+import org.springframework.core.Ordered;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -29,9 +29,13 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * <p>They are never closed inside {@code invalidate()}: the application's disconnect listeners would run in its
  * transaction, and a message about the logout could no longer be sent.
  */
-@Order(-106) // after Spring Session's filter; before the one that exposes the request, and Spring Security's
-public final class LogoutFilter extends OncePerRequestFilter {
+public final class LogoutFilter extends OncePerRequestFilter implements Ordered {
 
+    /** Directly behind the default order of Spring Session's filter, so that later filters get watched sessions. */
+    public static final int EARLY = Ordered.HIGHEST_PRECEDENCE + 51;
+
+    /** Before the filter that exposes the request, and Spring Security's, in case Spring Session's has been moved. */
+    public static final int LATE = -106;
     /** The request attribute that Spring Session's filter sets. */
     private static final String REPOSITORY = "org.springframework.session.SessionRepository";
 
@@ -39,11 +43,18 @@ public final class LogoutFilter extends OncePerRequestFilter {
 
     private final SimpleAsyncTaskExecutor asyncLogouts = new SimpleAsyncTaskExecutor("barrel-p2p-stomp-logout-");
     private final ObjectProvider<StompBridge> bridge;
+    private final int order;
 
     /** Creates the filter, before the bridge exists. There is none beside a broker relay. */
-    public LogoutFilter(ObjectProvider<StompBridge> bridge) {
+    public LogoutFilter(ObjectProvider<StompBridge> bridge, int order) {
         this.bridge = bridge;
+        this.order = order;
         asyncLogouts.setConcurrencyLimit(MAX_ASYNC_LOGOUTS);
+    }
+
+    @Override
+    public int getOrder() {
+        return order;
     }
 
     @Override
@@ -78,10 +89,16 @@ public final class LogoutFilter extends OncePerRequestFilter {
         bridge.ifAvailable(one -> one.closer.closeLogin(login));
     }
 
+    private record WatchedSession(HttpSession proxy, String login) {}
+
+    /** Marks the proxies of sessions, so that only one of the two filters watches a session. */
+    private interface SessionCalls extends InvocationHandler {}
+
+    /** An asynchronous request uses it on several threads. Its monitor guards the last two fields. */
     private final class WatchedRequest extends HttpServletRequestWrapper {
 
-        private final Map<HttpSession, HttpSession> watched = new ConcurrentHashMap<>();
-        private final List<String> invalidated = new ArrayList<>();
+        private final Map<HttpSession, WatchedSession> watched = new ConcurrentHashMap<>();
+        private final Set<String> invalidated = new LinkedHashSet<>();
         private boolean dispatching = true;
 
         WatchedRequest(HttpServletRequest request) {
@@ -96,7 +113,10 @@ public final class LogoutFilter extends OncePerRequestFilter {
         @Override
         public @Nullable HttpSession getSession(boolean create) {
             HttpSession session = super.getSession(create);
-            return session == null ? null : watched.computeIfAbsent(session, this::watch);
+            boolean isWatched = session instanceof Proxy && Proxy.getInvocationHandler(session) instanceof SessionCalls;
+            return session == null || isWatched
+                    ? session
+                    : watched.computeIfAbsent(session, this::watch).proxy();
         }
 
         /** The session keeps its identity, so that a later logout also closes the sockets that are open now. */
@@ -110,14 +130,15 @@ public final class LogoutFilter extends OncePerRequestFilter {
         }
 
         /** The Servlet API has no wrapper class for sessions. */
-        private HttpSession watch(HttpSession session) {
-            InvocationHandler calls = (proxy, method, arguments) -> switch (method.getName()) {
+        private WatchedSession watch(HttpSession session) {
+            SessionCalls calls = (target, method, arguments) -> switch (method.getName()) {
                 case "invalidate" -> invalidate(session);
-                case "equals" -> proxy == arguments[0];
+                case "equals" -> target == arguments[0];
                 default -> ReflectionUtils.invokeMethod(method, session, arguments);
             };
-            return (HttpSession) Proxy.newProxyInstance(
+            Object proxy = Proxy.newProxyInstance(
                     HttpSession.class.getClassLoader(), new Class<?>[] {HttpSession.class}, calls);
+            return new WatchedSession((HttpSession) proxy, Logins.of(session));
         }
 
         private @Nullable Void invalidate(HttpSession session) {
@@ -125,6 +146,7 @@ public final class LogoutFilter extends OncePerRequestFilter {
             try {
                 session.invalidate();
             } finally { // the browser loses its cookie even if the repository fails
+                watched.remove(session);
                 if (!deferToEndOfDispatch(login)) {
                     asyncLogouts.execute(() -> closeSockets(login));
                 }
@@ -133,13 +155,27 @@ public final class LogoutFilter extends OncePerRequestFilter {
         }
 
         private synchronized boolean deferToEndOfDispatch(String login) {
-            return dispatching && invalidated.add(login);
+            if (dispatching) {
+                invalidated.add(login);
+            }
+            return dispatching;
         }
 
-        /** Returns the logins that have ended during the dispatch. */
-        synchronized List<String> endDispatch() {
+        /** Returns the logins that have ended during the dispatch, also through a session that is not the proxy. */
+        synchronized Set<String> endDispatch() {
             dispatching = false;
+            watched.forEach((session, known) -> {
+                if (!isCurrent(session, known.login())) {
+                    invalidated.add(known.login());
+                }
+            });
             return invalidated;
+        }
+
+        /** Another filter may return a new wrapper of the same session for each call. */
+        private boolean isCurrent(HttpSession session, String login) {
+            HttpSession current = super.getSession(false);
+            return current != null && (current.equals(session) || login.equals(Logins.of(current)));
         }
     }
 

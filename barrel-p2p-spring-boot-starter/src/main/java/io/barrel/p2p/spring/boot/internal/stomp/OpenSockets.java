@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.messaging.simp.SimpAttributes;
+import org.springframework.messaging.simp.SimpAttributesContextHolder;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketHandler;
@@ -32,6 +35,9 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
 
     /** More stalled clients than this delay the closing of other connections, but not the end of their sessions. */
     private static final int CLOSING_THREADS = 16;
+
+    /** How long the end of sessions waits for their connections to close. Only a stalled client needs that long. */
+    private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Logger log = LoggerFactory.getLogger(StompBridge.LOGGER);
 
@@ -60,34 +66,37 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
     }
 
     /**
-     * Ends the selected sessions, and returns their number. Their connections close in the background, because that
-     * blocks while a client does not read.
+     * Ends the selected sessions, and returns their number. Their connections close on other threads, because that
+     * blocks while a client does not read. They close first, or a handler could close them with another status.
      */
     int close(Predicate<WebSocketSession> selected) {
-        int closed = 0;
-        for (Connection each : List.copyOf(byId.values())) {
-            if (selected.test(each.socket) && each.markEnded()) {
-                closed++;
-                each.endSession();
-                closing.execute(each::close);
-            }
-        }
-        return closed;
+        List<Connection> ended = List.copyOf(byId.values()).stream()
+                .filter(each -> selected.test(each.socket) && each.markEnded())
+                .toList();
+        ended.forEach(each -> closing.execute(each::close));
+        long deadline = System.nanoTime() + CLOSE_TIMEOUT_NANOS;
+        ended.forEach(each -> each.awaitClose(deadline));
+        ended.forEach(Connection::endSession);
+        return ended.size();
     }
 
     /** A connection stays known until it has closed, although its session may have ended before. */
-    private record Connection(WebSocketSession socket, WebSocketHandler handler, AtomicBoolean ended) {
-
+    private record Connection(
+            WebSocketSession socket, WebSocketHandler handler, AtomicBoolean ended, CountDownLatch closed) {
         /** Returns true only once. */
         boolean markEnded() {
             return ended.compareAndSet(false, true);
         }
 
+        /** Spring resets the {@code websocket} scope of the thread, which may be that of a message handler. */
         void endSession() {
+            SimpAttributes scope = SimpAttributesContextHolder.getAttributes();
             try {
                 handler.afterConnectionClosed(socket, CloseStatus.POLICY_VIOLATION);
             } catch (Exception e) {
                 log.warn("A WebSocket handler failed at the end of a session", e);
+            } finally {
+                SimpAttributesContextHolder.setAttributes(scope);
             }
         }
 
@@ -96,6 +105,20 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
                 socket.close(CloseStatus.POLICY_VIOLATION);
             } catch (IOException | IllegalStateException e) {
                 log.debug("The connection was already broken", e);
+            } finally {
+                closed.countDown();
+            }
+        }
+
+        /** A SockJS session has its status, and is no longer open, before it writes to its client. */
+        void awaitClose(long deadline) {
+            try {
+                boolean returned = false;
+                while (!returned && socket.isOpen() && deadline - System.nanoTime() > 0) {
+                    returned = closed.await(1, TimeUnit.MILLISECONDS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
         }
     }
@@ -109,7 +132,9 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         @Override
         public void afterConnectionEstablished(WebSocketSession socket) throws Exception {
             if (socket.isOpen()) { // another decorator may have closed it
-                byId.put(socket.getId(), new Connection(socket, getDelegate(), new AtomicBoolean()));
+                byId.put(
+                        socket.getId(),
+                        new Connection(socket, getDelegate(), new AtomicBoolean(), new CountDownLatch(1)));
             }
             super.afterConnectionEstablished(socket);
         }

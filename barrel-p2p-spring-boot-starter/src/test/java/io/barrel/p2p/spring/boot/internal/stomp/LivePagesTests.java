@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.stomp;
 import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.springframework.session.web.http.SessionRepositoryFilter.DEFAULT_ORDER;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.stomp.StompSessions;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
@@ -86,9 +88,9 @@ class LivePagesTests {
         }
 
         @Bean
-        FilterRegistrationBean<?> springSession() {
+        FilterRegistrationBean<?> springSession(@Value("${session-order:" + DEFAULT_ORDER + "}") int order) {
             FilterRegistrationBean<?> filter = new FilterRegistrationBean<>(new SessionRepositoryFilter<>(SESSIONS));
-            filter.setOrder(SessionRepositoryFilter.DEFAULT_ORDER);
+            filter.setOrder(order);
             filter.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC); // as in Spring Boot
             return filter;
         }
@@ -139,6 +141,33 @@ class LivePagesTests {
             return filter;
         }
 
+        /** Ahead of Spring Security, as for a logging context. */
+        @Bean
+        FilterRegistrationBean<Filter> early() {
+            FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>((request, response, chain) -> {
+                HttpServletRequest http = (HttpServletRequest) request;
+                if (http.getRequestURI().equals("/logout-in-filter")) {
+                    logout(http);
+                    return;
+                }
+                request.setAttribute("held", http.getSession(false));
+                chain.doFilter(request, response);
+            });
+            filter.setOrder(-200);
+            return filter;
+        }
+
+        @GetMapping("/logout-held")
+        void logoutHeld(HttpSession unused, @RequestAttribute HttpSession held) {
+            invalidate(held);
+        }
+
+        @GetMapping("/logout-held-later")
+        CompletableFuture<?> logoutHeldLater(
+                @RequestAttribute HttpSession held, @RequestAttribute CompletableFuture<?> returned) {
+            return logoutLater(held, returned);
+        }
+
         @GetMapping("/logout-later")
         CompletableFuture<?> logoutLater(HttpSession session, @RequestAttribute CompletableFuture<?> returned) {
             return returned.thenRun(() -> invalidate(session));
@@ -181,10 +210,15 @@ class LivePagesTests {
     }
 
     private NodeApplication start() {
+        return start(DEFAULT_ORDER);
+    }
+
+    private NodeApplication start(int sessionOrder) {
         NodeApplication application = keep(Chat.start(
                 directory,
                 "n" + contacts.size(),
                 List.of(Chat.class, Site.class),
+                "session-order=" + sessionOrder,
                 "barrel.p2p.contact-nodes=" + String.join(",", contacts)));
         contacts.add(application.contact());
         return application;
@@ -329,19 +363,35 @@ class LivePagesTests {
     }
 
     @Test
-    void asynchronousLogoutClosesItsSockets() throws Exception {
-        for (String path : List.of("/logout-later", "/logout-in-dispatch")) {
-            String login = get(first, "/login", "none=none");
-            Tab here = keep(new Tab(first, "/socket?" + path, login));
+    void logoutClosesItsSocketsOnAnyThreadAndInAnyFilter() throws Exception {
+        assertLogsOut(
+                first,
+                "/logout-later",
+                "/logout-in-dispatch",
+                "/logout-held",
+                "/logout-held-later",
+                "/logout-in-filter");
+    }
+
+    @Test
+    void logoutClosesItsSocketsIfTheFilterOfSpringSessionHasBeenMoved() throws Exception {
+        assertLogsOut(start(-300), "/logout", "/logout-later", "/logout-in-dispatch", "/logout-held");
+    }
+
+    private void assertLogsOut(NodeApplication application, String... paths) throws Exception {
+        for (String path : paths) {
+            String login = get(application, "/login", "none=none");
+            Tab here = keep(new Tab(application, "/socket?here" + path, login));
             here.send("CONNECT\naccept-version:1.2", "");
-            Tab tab = keep(new Tab(second, "/socket?" + path, login));
-            tab.send("CONNECT\naccept-version:1.2", "");
-            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(first).contains(new UserOnline(path)));
+            Tab there = keep(new Tab(second, "/socket?there" + path, login));
+            there.send("CONNECT\naccept-version:1.2", "");
+            List<UserOnline> both = List.of(new UserOnline("here" + path), new UserOnline("there" + path));
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> presence(application).containsAll(both));
 
-            get(first, path, login);
+            get(application, path, login);
 
-            assertClosed(here, tab);
-            assertThat(first.context.getBean(Site.class).insideLogout).isEmpty();
+            assertClosed(here, there);
+            assertThat(application.context.getBean(Site.class).insideLogout).isEmpty();
         }
     }
 
