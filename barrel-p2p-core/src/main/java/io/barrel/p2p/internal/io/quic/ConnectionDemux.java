@@ -30,7 +30,10 @@ final class ConnectionDemux extends ChannelDuplexHandler {
     private static final int LONG_HEADER = 0x80;
     private static final int LONG_OFFSET = 6;
     private static final int SHORT_OFFSET = 1;
-
+    private static final int PACKET_TYPE = 0x30;
+    private static final int INITIAL = 0;
+    private static final int VERSION = 1;
+    private static final int MIN_FIRST_DATAGRAM = 1_200;
     private final SecureRandom random = new SecureRandom();
 
     /** By the first eight bytes of the id, which are unique among those in use. */
@@ -89,7 +92,9 @@ final class ConnectionDemux extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         DatagramPacket packet = (DatagramPacket) message;
         Entry connection = lookup(packet.content());
-        if (connection == null) {
+        if (connection == null && isShortFirstDatagram(packet.content())) {
+            packet.release();
+        } else if (connection == null) {
             serverReceived = true;
             ctx.fireChannelRead(packet);
         } else if (connection.remote instanceof InboundPeerAddress peer) {
@@ -131,6 +136,16 @@ final class ConnectionDemux extends ChannelDuplexHandler {
             clientReceived = false;
             serverCodec.fireChannelReadComplete();
         }
+    }
+
+    /** RFC 9000, sections 5.2.2 and 14.1. The codec would answer it with a longer Retry or Version Negotiation. */
+    private static boolean isShortFirstDatagram(ByteBuf packet) {
+        int start = packet.readerIndex();
+        int size = packet.readableBytes();
+        return size >= LONG_OFFSET
+                && size < MIN_FIRST_DATAGRAM
+                && (packet.getByte(start) & LONG_HEADER) != 0
+                && ((packet.getByte(start) & PACKET_TYPE) == INITIAL || packet.getInt(start + 1) != VERSION);
     }
 
     private @Nullable Entry lookup(ByteBuf packet) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.wire.AuthFailure;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,6 +105,32 @@ class FloodAttackTests {
             assertThat(spoofers.receivedPackets().amplification()).isLessThanOrEqualTo(AMPLIFICATION);
         }
         fixture.assertUnharmed();
+    }
+
+    /** RFC 9000, section 14.1. Has a node of its own, which asks every client for a retry token. */
+    @Test
+    void firstDatagramsOfLessThan1200BytesAreAnsweredByNothing(@TempDir Path base) throws IOException {
+        try (LoadAttackFixture own = new LoadAttackFixture(base, Duration.ofSeconds(5), MAX_PENDING, 0);
+                Spoofers spoofers = new Spoofers(own.target, 1)) {
+            LoopCost cost = LoopCost.begin(own, "short first datagrams");
+            for (int first = 0x80; first <= 0xF0; first += 0x10) {
+                for (int version : new int[] {0, 1, 0x0a0a0a0a}) {
+                    for (int size : new int[] {7, 8, 16, 64, 1_199}) {
+                        ByteBuffer packet =
+                                ByteBuffer.allocate(size).put((byte) first).putInt(version);
+                        spoofers.send(packet.put((byte) (size < 16 ? 0 : 8)).array());
+                        cost.awaitHandled(spoofers.bytesSent());
+                    }
+                }
+            }
+            own.caller().awaitMore(10);
+            assertThat(spoofers.receivedPackets().bytes()).isZero();
+
+            spoofers.send(initials.fresh());
+            eventually()
+                    .untilAsserted(() ->
+                            assertThat(spoofers.receivedPackets().retries()).isOne());
+        }
     }
 
     /** Has a node of its own, whose timeout is so long that the cap is reached first on a busy machine too. */
