@@ -44,6 +44,24 @@ final class DeclaredExceptions {
         this.warnedTypes = warnedTypes;
     }
 
+    /** Names the declared classes that cannot be created from their data. */
+    void check() {
+        for (Class<?> type : declared) {
+            try {
+                if (!Modifier.isAbstract(type.getModifiers()) && !new ExceptionFactory(type, values).canCreate()) {
+                    values.check()
+                            .advise(
+                                    type,
+                                    "A service declares " + type.getName()
+                                            + ", but its callers cannot create it, and get a more general exception.",
+                                    "Give its fields public getters, and the parameters of a constructor the names of those fields.");
+                }
+            } catch (RuntimeException | LinkageError e) {
+                logger.debug("The exception {} is not checked", type.getName(), e);
+            }
+        }
+    }
+
     /**
      * The exception with which a call fails after the method has thrown one. If that is declared, it also has the data
      * that callers need to create it.

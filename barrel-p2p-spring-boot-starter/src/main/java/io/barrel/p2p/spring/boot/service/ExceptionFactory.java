@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that
- * uses most of it. A parameter gets the property of the same name, the message, or the cause.
+ * uses most of it. A parameter gets the property of the same name, the message, or the cause. The last resort is
+ * {@link MessageConstructors}.
  */
 final class ExceptionFactory {
 
@@ -62,7 +64,25 @@ final class ExceptionFactory {
                 .sorted(Comparator.comparingInt(Candidate::sentCount).reversed())
                 .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
                 .findFirst()
+                .or(() -> MessageConstructors.of(type)
+                        .map(creator -> new Candidate(creator, Collections.singletonList(envelope.message()), 1, true))
+                        .map(candidate -> create(candidate, envelope, cause)))
                 .orElse(null);
+    }
+
+    /** Whether some exceptions of the class can be created. It calls the creators that take nothing but a message. */
+    boolean canCreate() {
+        Throwable cause = new RuntimeException();
+        ExceptionEnvelope sample = new ExceptionEnvelope(List.of(), "message", Map.of());
+        return MessageConstructors.of(type).isPresent()
+                || creators()
+                        .flatMap(creator -> Stream.ofNullable(candidateFor(creator, sample, cause)))
+                        .anyMatch(candidate -> !candidate.guessed()
+                                || candidate.arguments().stream()
+                                                .filter(each -> !cause.equals(each))
+                                                .count()
+                                        > 1
+                                || create(candidate, sample, cause) != null);
     }
 
     private Stream<Executable> creators() {

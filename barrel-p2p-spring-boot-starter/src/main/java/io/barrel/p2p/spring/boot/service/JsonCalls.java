@@ -33,6 +33,7 @@ final class JsonCalls {
     void check(ServiceMethod method, boolean offered) {
         method.parameters().forEach(parameter -> values.check().declared(parameter, offered));
         values.check().declared(method.returned().type(), !offered);
+        exceptions(method).check();
     }
 
     /** Writes a call with an argument per parameter. Throws a {@code JacksonException} if one cannot be written. */

@@ -42,6 +42,8 @@ class GeneratedSignatureTests {
             new Form("Long", "7L"),
             new Form("Instant", "Instant.EPOCH"),
             new Form("Line", "new Line(\"tea\", 2)"),
+            new Form("Receipt<?>", "new Receipt<>(new Cash(2))"),
+            new Form("Receipt<? super Cash>", "new Receipt<Payment>(new Cash(2))"),
             new Form("Payment", "(Payment) new Cash(2)"));
 
     private static final List<Form> WRAPPERS = List.of(

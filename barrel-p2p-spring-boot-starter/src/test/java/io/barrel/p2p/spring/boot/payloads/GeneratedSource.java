@@ -48,6 +48,7 @@ final class GeneratedSource {
                 public static class Animal { public String name = "rex"; }
                 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) @JsonSubTypes(@JsonSubTypes.Type(Cash.class))
                 public interface Payment {}
+                public record Receipt<T extends Payment>(T payment) {}
                 public record Cash(int cents) implements Payment {}
                 @SafeVarargs static <T> T[] array(T... elements) { return elements; }
                 MEMBERS

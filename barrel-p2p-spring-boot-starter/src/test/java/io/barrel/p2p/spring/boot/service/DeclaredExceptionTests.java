@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.service.ServiceRegistry;
@@ -91,6 +92,8 @@ class DeclaredExceptionTests {
         SETTER,
         UNCHECKED,
         CODED,
+        MESSAGE_FROM_A_NUMBER,
+        MESSAGE_FROM_A_NAME,
         OF_JAVA,
         // From here on the caller gets the general one.
         NOTHING_FITS,
@@ -108,6 +111,8 @@ class DeclaredExceptionTests {
                 case SETTER -> PricyException.at(250);
                 case UNCHECKED -> new GoneException("the shop");
                 case CODED -> new UnpaidException("a bill");
+                case MESSAGE_FROM_A_NUMBER -> new NotFoundException(7);
+                case MESSAGE_FROM_A_NAME -> new NoUserException("ann");
                 case OF_JAVA -> new IOException("no paper");
                 case NOTHING_FITS -> new OddException(7, 8);
                 case WRITES_NO_JSON -> new HeavyException();
@@ -150,6 +155,14 @@ class DeclaredExceptionTests {
                         RemoteErrorException.class,
                         caught -> assertThat(caught.error())
                                 .isEqualTo(failure.exception().getClass().getName()));
+    }
+
+    @Test
+    void classThatCannotBeCreatedIsNamedAtTheStart() {
+        assertThat(offering.node().problems().advice())
+                .filteredOn(advice -> advice.cause().startsWith("A service declares"))
+                .extracting(Problem::subject)
+                .containsExactly(OddException.class.getName());
     }
 
     @Test
@@ -213,7 +226,7 @@ class DeclaredExceptionTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {NotFoundException.class, UnlikeNamesException.class})
+    @ValueSource(classes = {OddException.class, PrefixedException.class, UnlikeNamesException.class})
     void exceptionThatCannotBeCreatedIsLoggedOnce(Class<?> type, CapturedOutput output) throws NoSuchMethodException {
         String payload =
                 "{\"types\":[\"%s\"],\"message\":\"x\",\"properties\":{\"items\":[]}}".formatted(type.getName());
@@ -306,11 +319,11 @@ class DeclaredExceptionTests {
 
         int sell(Failure failure)
                 throws ClosedException, BrokenException, SoldOutException, LimitException, PricyException,
-                        GoneException, UnpaidException, IOException, OddException, HeavyException;
+                        GoneException, UnpaidException, NotFoundException, IOException, OddException, HeavyException;
 
         CompletableFuture<Integer> sellLater(Failure failure)
                 throws ClosedException, BrokenException, SoldOutException, LimitException, PricyException,
-                        GoneException, UnpaidException, IOException;
+                        GoneException, UnpaidException, NotFoundException, IOException;
 
         int print() throws IOException;
 
@@ -326,7 +339,8 @@ class DeclaredExceptionTests {
 
     interface Kiosk {
 
-        int sell(Failure failure) throws SoldOutException, RefusedException, NotFoundException, UnlikeNamesException;
+        int sell(Failure failure)
+                throws SoldOutException, RefusedException, OddException, PrefixedException, UnlikeNamesException;
     }
 
     @P2pService("shop")
@@ -365,6 +379,30 @@ class DeclaredExceptionTests {
 
         NotFoundException(long id) {
             super("no order " + id);
+        }
+    }
+
+    static class NoUserException extends GoneException {
+
+        private static final long serialVersionUID = 1L;
+
+        NoUserException(String name) {
+            super("no user " + name);
+        }
+    }
+
+    /** Would arrive with its prefix twice. */
+    static class PrefixedException extends NotFoundException {
+
+        private static final long serialVersionUID = 1L;
+
+        PrefixedException(long id) {
+            super(id);
+        }
+
+        @Override
+        public String getMessage() {
+            return "sorry, " + super.getMessage();
         }
     }
 
@@ -542,13 +580,16 @@ class DeclaredExceptionTests {
         }
     }
 
-    /** Keeps nothing of what it is made of. */
+    /** Has state that is not sent. */
     static class OddException extends Exception {
 
         private static final long serialVersionUID = 1L;
 
+        final int sum;
+
         OddException(int one, int other) {
             super(one + " and " + other);
+            sum = one + other;
         }
     }
 

@@ -7,7 +7,9 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -16,56 +18,83 @@ import org.springframework.core.ResolvableType;
  */
 public final class DeclaredTypes {
 
-    private DeclaredTypes() {}
+    private static final Type WILDCARD = ResolvableType.forType(new ParameterizedTypeReference<Class<?>>() {})
+            .getGeneric()
+            .getType();
 
+    private final Map<Type, Type> variables = new HashMap<>();
+    private final boolean keepsBounds;
+
+    private DeclaredTypes(boolean keepsBounds) {
+        this.keepsBounds = keepsBounds;
+    }
     /**
      * Resolves the type variables of a class in a type, also in arrays and wildcards. So {@code List<? extends T>},
      * which is how Kotlin compiles {@code List<T>}, becomes {@code List<Price>}. A variable that stays open becomes
-     * its bound.
+     * its bound. A wildcard that says less than the bound of its type parameter stays, as {@code ?}.
      *
      * @param owner a class, which may have type arguments
      */
     public static Type resolve(Type declared, Type owner) {
-        Map<Type, Type> variables = new HashMap<>();
-        collect(owner, variables);
-        return substitute(declared, variables);
+        DeclaredTypes types = new DeclaredTypes(true);
+        types.collect(owner);
+        return types.substitute(declared);
     }
 
-    private static void collect(Type type, Map<Type, Type> variables) {
+    /** Replaces each {@code ?} by {@code Object}, whatever the bound of its type parameter. */
+    static Type withoutWildcards(Type type) {
+        return new DeclaredTypes(false).substitute(type);
+    }
+
+    private void collect(Type type) {
         Class<?> raw = ResolvableType.forType(type).toClass();
         if (type instanceof ParameterizedType generic) {
             for (int i = 0; i < raw.getTypeParameters().length; i++) {
-                variables.put(raw.getTypeParameters()[i], substitute(generic.getActualTypeArguments()[i], variables));
+                variables.put(raw.getTypeParameters()[i], substitute(generic.getActualTypeArguments()[i]));
             }
         }
         Stream.concat(Stream.ofNullable(raw.getGenericSuperclass()), Stream.of(raw.getGenericInterfaces()))
-                .forEach(supertype -> collect(supertype, variables));
+                .forEach(this::collect);
     }
 
-    private static Type substitute(Type type, Map<Type, Type> variables) {
+    private Type substitute(Type type) {
         if (type instanceof TypeVariable<?> variable) {
             // The raw class stands in while a bound such as Comparable<T> is resolved.
             if (variables.putIfAbsent(type, ResolvableType.forType(type).toClass()) == null) {
-                variables.put(type, substitute(variable.getBounds()[0], variables));
+                variables.put(type, substitute(variable.getBounds()[0]));
             }
             return variables.getOrDefault(type, type);
         }
         if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
-            return substitute(wildcard.getUpperBounds()[0], variables);
+            return substitute(wildcard.getUpperBounds()[0]);
         }
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             return ResolvableType.forClassWithGenerics(
                             raw,
-                            Stream.of(generic.getActualTypeArguments())
-                                    .map(argument -> ResolvableType.forType(substitute(argument, variables)))
+                            IntStream.range(0, raw.getTypeParameters().length)
+                                    .mapToObj(i ->
+                                            argument(generic.getActualTypeArguments()[i], raw.getTypeParameters()[i]))
+                                    .map(ResolvableType::forType)
                                     .toArray(ResolvableType[]::new))
                     .getType();
         }
         if (type instanceof GenericArrayType array) {
-            Type component = substitute(array.getGenericComponentType(), variables);
+            Type component = substitute(array.getGenericComponentType());
             return component instanceof Class<?> raw ? raw.arrayType() : new ArrayOf(component);
         }
         return type;
+    }
+
+    private Type argument(Type argument, TypeVariable<?> parameter) {
+        Type resolved = substitute(argument);
+        if (!keepsBounds || !(argument instanceof WildcardType)) {
+            return resolved;
+        }
+        Class<?> given = resolved instanceof WildcardType
+                ? Object.class
+                : ResolvableType.forType(resolved).toClass();
+        Class<?> bound = ResolvableType.forType(parameter).toClass();
+        return given != bound && given.isAssignableFrom(bound) ? WILDCARD : resolved;
     }
 
     private record ArrayOf(Type getGenericComponentType) implements GenericArrayType {

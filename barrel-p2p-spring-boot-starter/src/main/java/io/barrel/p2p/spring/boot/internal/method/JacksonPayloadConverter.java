@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JacksonPayloadConverter implements PayloadConverter, PayloadWriter {
 
     private final JsonMapper mapper;
+    private final SingletonSupplier<JsonMapper> readingMapper;
     private final SingletonSupplier<JsonMapper> lenientMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
@@ -34,7 +35,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     public JacksonPayloadConverter(JsonMapper mapper, BeanFactory beans) {
         this.check = new PayloadCheck(this, mapper, beans);
         this.mapper = mapper;
-        this.lenientMapper = SingletonSupplier.of(() -> UnknownValues.leftOutBy(mapper));
+        this.readingMapper = SingletonSupplier.of(() -> OrderedSets.readBy(mapper));
+        this.lenientMapper = SingletonSupplier.of(() -> UnknownValues.leftOutBy(readingMapper.obtain()));
         this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(mapper));
     }
 
@@ -60,9 +62,15 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private JsonPayloadReader reader(Type type) {
-        return new JsonPayloadReader(mapper, lenientMapper, mapper.constructType(type));
+        return new JsonPayloadReader(readingMapper.obtain(), lenientMapper, mapper.constructType(readableType(type)));
     }
 
+    /** Jackson reads a wildcard as the bound of its type parameter. If it cannot create that, it reads an object. */
+    Type readableType(Type type) {
+        return type.getTypeName().contains("?") && !check.isReadable(type)
+                ? DeclaredTypes.withoutWildcards(type)
+                : type;
+    }
     /**
      * Writes a collection by the declared type of its elements and any other value by its class, as Spring's own
      * converters do. Settings with which the mapper could not read its own output are ignored.

@@ -8,11 +8,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,15 +49,35 @@ final class JsonShape {
      * A field that holds state.
      *
      * @param owner the class of the objects, which may inherit the field
-     * @param transferred whether Jackson writes and sets a property of its name
+     * @param written whether Jackson writes a property of its name
+     * @param transferred whether Jackson also sets that property
      */
-    record StateField(Class<?> owner, Field field, BeanProperty property, boolean transferred) {
-
+    record StateField(Class<?> owner, Field field, BeanProperty property, boolean written, boolean transferred) {
         /** Its value, or the default that a getter has given to Jackson in place of null. */
         @Nullable
         Object of(Object object) {
             Object value = ReflectionUtils.getField(field, object);
             return value == null && transferred ? property.getMember().getValue(object) : value;
+        }
+
+        boolean hasFormat() {
+            return transferred && property.getAnnotation(JsonFormat.class) != null;
+        }
+
+        /** Whether an annotation of this field names a class that writes or reads its value. */
+        boolean hasSerializer() {
+            JsonSerialize out = property.getAnnotation(JsonSerialize.class);
+            JsonDeserialize in = property.getAnnotation(JsonDeserialize.class);
+            Stream<Class<?>> writers = out == null
+                    ? Stream.empty()
+                    : Stream.of(
+                            out.using(), out.contentUsing(), out.keyUsing(), out.converter(), out.contentConverter());
+            Stream<Class<?>> readers = in == null
+                    ? Stream.empty()
+                    : Stream.of(in.using(), in.contentUsing(), in.keyUsing(), in.converter(), in.contentConverter());
+            // The defaults of these attributes are abstract placeholders.
+            return transferred
+                    && Stream.concat(writers, readers).anyMatch(type -> !Modifier.isAbstract(type.getModifiers()));
         }
 
         /** Whether an annotation of this field leaves out a property of its value. */
@@ -71,6 +93,9 @@ final class JsonShape {
 
     /** By their names in JSON. */
     final Map<String, StateField> fields = new LinkedHashMap<>();
+
+    /** The fields that Jackson is told to write, but not to set. They are not among {@link #fields}. */
+    final Map<String, StateField> readOnly = new LinkedHashMap<>();
 
     /** The types of its properties, keys or elements. */
     final List<JavaType> nested = new ArrayList<>();
@@ -103,7 +128,7 @@ final class JsonShape {
             if (!opaque
                     && !raw.getName().contains("$HibernateProxy")
                     && !raw.getName().contains("$$")) {
-                inspectFields(type, allFields.get(), settable.and(written::containsKey));
+                inspectFields(type, allFields.get(), written.keySet(), settable);
             }
             writtenEmpty = written.isEmpty() && !fields.isEmpty();
             uniform = raw.isRecord()
@@ -119,7 +144,7 @@ final class JsonShape {
         }
     }
 
-    private void inspectFields(JavaType type, JsonMapper allFields, Predicate<String> transferred) {
+    private void inspectFields(JavaType type, JsonMapper allFields, Set<String> written, Predicate<String> settable) {
         var context = allFields._serializationContext();
         var description = context.introspectBeanDescription(type);
         var ignored = context.getConfig().getDefaultPropertyIgnorals(raw, description.getClassInfo());
@@ -132,10 +157,13 @@ final class JsonShape {
             // Compilers and proxies add fields with a dollar sign.
             if (property != null
                     && field != null
-                    && !isLeftOut(property, description.findMethod(field.getName(), null))
+                    && !isIgnored(description.findMethod(field.getName(), null))
                     && !field.getName().contains("$")
                     && field.trySetAccessible()) {
-                fields.put(name, new StateField(raw, field, property, transferred.test(name)));
+                boolean isWritten = written.contains(name);
+                boolean transferred = isWritten && settable.test(name) && !isReadOnly(property);
+                (isReadOnly(property) ? readOnly : fields)
+                        .put(name, new StateField(raw, field, property, isWritten, transferred));
             }
         }
     }
@@ -173,10 +201,13 @@ final class JsonShape {
     }
 
     /** Jackson does not connect a field {@code isNew} with the annotations of its accessor {@code isNew()}. */
-    private static boolean isLeftOut(BeanProperty property, @Nullable AnnotatedMethod accessor) {
+    private static boolean isIgnored(@Nullable AnnotatedMethod accessor) {
+        return accessor != null && accessor.hasAnnotation(JsonIgnore.class);
+    }
+
+    private static boolean isReadOnly(BeanProperty property) {
         JsonProperty annotation = property.getAnnotation(JsonProperty.class);
-        return (annotation != null && annotation.access() == JsonProperty.Access.READ_ONLY)
-                || (accessor != null && accessor.hasAnnotation(JsonIgnore.class));
+        return annotation != null && annotation.access() == JsonProperty.Access.READ_ONLY;
     }
 
     /** Whether no annotation of a property changes how its value is written or read. */

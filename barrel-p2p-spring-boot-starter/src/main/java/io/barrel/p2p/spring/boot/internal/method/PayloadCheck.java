@@ -4,6 +4,7 @@ import static io.barrel.p2p.spring.boot.internal.method.PayloadComparison.UNTYPE
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
+import io.barrel.p2p.spring.boot.internal.method.PayloadDifference.Change;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
 import io.barrel.p2p.spring.boot.method.PayloadException;
@@ -33,10 +34,11 @@ import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
- * Reads payloads back, for all features, and reports each {@linkplain PayloadComparison difference} as a warning. An
- * error of the check is logged and fails no call. Any thread but the loop.
+ * Reads payloads back, for all features, and reports each {@linkplain PayloadComparison difference}. An error of
+ * the check is logged and fails no call. Any thread but the loop.
  */
 public final class PayloadCheck {
 
@@ -62,6 +64,7 @@ public final class PayloadCheck {
     private final SingletonSupplier<JsonMapper> allFields;
     private final Map<Type, JsonShape> shapes = new ConcurrentHashMap<>();
     private final Set<List<Object>> declared = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> receivedClasses = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, AtomicLong> sent = new ConcurrentHashMap<>();
     private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
 
@@ -80,7 +83,10 @@ public final class PayloadCheck {
     /** Reports what a declared type shows without a value. This node receives such payloads, or else sends them. */
     public void declared(Type type, boolean received) {
         if (declared.add(List.of(type, received))) {
-            shapes(type).forEach(shape -> {
+            shapes(converter.readableType(type)).forEach(shape -> {
+                if (received && !ClassUtil.isJDKClass(shape.raw)) {
+                    receivedClasses.add(shape.raw);
+                }
                 Stream.ofNullable(shape.unreadable).forEach(reason -> problems.report(shape.raw, reason, received));
                 // A final field may be a constant, such as a logger.
                 problems.lost(
@@ -94,15 +100,30 @@ public final class PayloadCheck {
         }
     }
 
+    /** Names a class that cannot arrive, as advice. The cause and the fix are sentences. */
+    public void advise(Class<?> type, String cause, String fix) {
+        problems.advise(type, cause, fix);
+    }
+
+    /** Whether Jackson can create objects of a type and of the types nested in it. */
+    boolean isReadable(Type type) {
+        return shapes(type).allMatch(shape -> shape.unreadable == null);
+    }
+
     /** Whether a payload is known to arrive whole as a type, without a look at it. */
     boolean isSound(Object payload, Type type) {
         return payload.getClass() == type && sound.getOrDefault(payload.getClass(), false);
     }
 
-    /** Compares a sample of messages. */
-    void sending(Object payload, ByteBuffer json, Type type) {
+    /**
+     * Compares a sample of messages.
+     *
+     * @param declared null if the receiver's type is unknown, so that the payload is read as its own class
+     */
+    void sending(Object payload, ByteBuffer json, @Nullable Type declared) {
+        Type type = declared == null ? payload.getClass() : declared;
         if (!isVerbatim(payload) && !isSound(payload, type) && attempt(() -> isSampled(payload), false)) {
-            compare(payload, type, read(json, type));
+            compare(payload, type, read(json, type), declared == null);
         }
     }
 
@@ -141,7 +162,8 @@ public final class PayloadCheck {
         }
         awaitClockTick(payload);
         Object copy = isVerbatim(payload) ? UNTYPED : read(json, type);
-        Optional<String> refusal = compare(payload, type, copy).filter(loss -> isWrittenEmpty(payload, json));
+        Optional<String> refusal =
+                compare(payload, type, copy, listener == null).filter(loss -> isWrittenEmpty(payload, json));
         boolean hasCopy = copy != null && copy != UNTYPED;
         // A copy from the listener's own converter proves that the listener can read the payload.
         if (refusal.isEmpty() && listener != null && !(hasCopy && converter.equals(listener.converter()))) {
@@ -166,7 +188,7 @@ public final class PayloadCheck {
             if (copy == null) {
                 return Optional.of(JsonFailures.notAnEntry(value.getClass(), type));
             }
-            Optional<String> loss = compare(value, type, copy);
+            Optional<String> loss = compare(value, type, copy, false);
             if (loss.isPresent() && unknownValue != null) {
                 throw unknownValue;
             }
@@ -196,8 +218,8 @@ public final class PayloadCheck {
                         .matches();
     }
 
-    /** Reports all differences, and returns the first report. */
-    private Optional<String> compare(Object payload, Type type, @Nullable Object copy) {
+    /** Reports all differences, and returns the report of the first loss. */
+    private Optional<String> compare(Object payload, Type type, @Nullable Object copy, boolean asOwnClass) {
         if (isVerbatim(payload) || isSound(payload, type)) {
             return Optional.empty();
         }
@@ -209,16 +231,45 @@ public final class PayloadCheck {
                         sound.computeIfAbsent(
                                 payload.getClass(), root -> shapes(root).allMatch(shape -> shape.uniform));
                     }
-                    Map<Type, List<@Nullable StateField>> byClass = new LinkedHashMap<>();
-                    differences.forEach(field -> byClass.computeIfAbsent(
-                                    field == null ? type : field.owner(), any -> new ArrayList<>())
-                            .add(field));
-                    List<String> reasons = new ArrayList<>();
-                    byClass.forEach(
-                            (owner, fields) -> reasons.add(problems.lost(owner, shape(owner).writtenEmpty, fields)));
-                    return reasons.stream().findFirst();
+                    return report(type, asOwnClass ? forUnknownReceiver(payload, differences) : differences);
                 },
                 Optional.empty());
+    }
+
+    private Optional<String> report(Type payload, List<PayloadDifference> differences) {
+        Map<Type, List<@Nullable StateField>> lost = new LinkedHashMap<>();
+        for (PayloadDifference difference : differences) {
+            StateField field = difference.field();
+            Type owner = field == null ? payload : field.owner();
+            Change change = difference.change();
+            if (change == null) {
+                lost.computeIfAbsent(owner, any -> new ArrayList<>()).add(field);
+            } else {
+                problems.changed(owner, field, change);
+            }
+        }
+        List<String> reasons = new ArrayList<>();
+        lost.forEach((owner, fields) -> reasons.add(problems.lost(owner, shape(owner).writtenEmpty, fields)));
+        return reasons.stream().findFirst();
+    }
+
+    /** What the JSON of an object holds is no loss, unless this application reads that object as its own class. */
+    List<PayloadDifference> forUnknownReceiver(Object sent, List<PayloadDifference> differences) {
+        if (differences.isEmpty() || isReceived(sent.getClass())) {
+            return differences;
+        }
+        return differences.stream()
+                .map(each -> {
+                    StateField field = each.field();
+                    return each.isLoss() && field != null && field.written() && !isReceived(field.owner())
+                            ? new PayloadDifference(field, Change.OWN_CLASS)
+                            : each;
+                })
+                .toList();
+    }
+
+    private boolean isReceived(Class<?> type) {
+        return receivedClasses.stream().anyMatch(received -> received.isAssignableFrom(type));
     }
 
     private @Nullable Object read(ByteBuffer json, Type type) {
@@ -238,6 +289,14 @@ public final class PayloadCheck {
                 .readTree(mapper.writeValueAsString(value))
                 .toString()
                 .replace("\"", "");
+    }
+
+    /** Whether the application's mapper writes a value differently than Jackson does by default. */
+    boolean hasOwnFormat(Object value) {
+        return attempt(
+                () -> !mapper.writeValueAsString(value)
+                        .equals(JsonMapper.shared().writeValueAsString(value)),
+                true);
     }
 
     JsonShape shape(Type type) {

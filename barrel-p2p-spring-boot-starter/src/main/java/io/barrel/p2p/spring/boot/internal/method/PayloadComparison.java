@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
+import io.barrel.p2p.spring.boot.internal.method.PayloadDifference.Change;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
@@ -45,7 +46,7 @@ final class PayloadComparison {
     private final PayloadCheck check;
 
     /** The differences of each object from each copy; none while they are being compared, which ends cycles. */
-    private final IdentityHashMap<Object, IdentityHashMap<Object, List<@Nullable StateField>>> known =
+    private final IdentityHashMap<Object, IdentityHashMap<Object, List<PayloadDifference>>> known =
             new IdentityHashMap<>();
 
     private int values;
@@ -58,11 +59,11 @@ final class PayloadComparison {
     }
 
     /**
-     * Returns the fields that differ.
+     * Returns the differences.
      *
-     * @param field the field that holds the two values; here and in the result, null stands for the payload itself
+     * @param field the field that holds the two values; null stands for the payload itself
      */
-    List<@Nullable StateField> compare(
+    List<PayloadDifference> compare(
             @Nullable Object value, @Nullable Object copy, @Nullable StateField field, int depth) {
         Object sent = unwrap(value);
         Object read = unwrap(copy);
@@ -70,6 +71,7 @@ final class PayloadComparison {
                 || (field != null && field.field().getType().getName().startsWith("java.lang."));
         complete &= read != UNTYPED;
         boolean transferred = field == null || field.transferred();
+        Change change = null;
         boolean equal;
         if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH || isEqualJdkValue(sent, read)) {
             equal = true;
@@ -79,13 +81,16 @@ final class PayloadComparison {
             complete = false;
         } else if (sent == null || read == null) {
             // An empty value has nothing to lose, and @JsonInclude may leave it out.
-            equal = read == UNTYPED || (transferred && isEmpty(sent) && isEmpty(read));
+            boolean empty = transferred && isEmpty(sent) && isEmpty(read);
+            change = empty && sent != null && !(sent instanceof NullNode) ? Change.EMPTY : null;
+            equal = read == UNTYPED || (empty && change == null);
             complete = false;
         } else if (isContainer(sent) && (isContainer(read) || read == UNTYPED)) {
             return compareElements(sent, read, field, depth + 1);
         } else if (check.shape(sent.getClass()).opaque) {
             // A receiver may declare a class for what was sent as a map.
             equal = read == UNTYPED || (transferred && !check.shape(read.getClass()).opaque) || isSameValue(sent, read);
+            change = !equal && transferred && isFormatted(sent, read, field) ? Change.FORMAT : null;
         } else if (transferred || read instanceof Map || read.getClass().isInstance(sent)) {
             var byCopy = known.computeIfAbsent(sent, any -> new IdentityHashMap<>(1));
             if (byCopy.putIfAbsent(read, List.of()) == null) {
@@ -95,45 +100,74 @@ final class PayloadComparison {
         } else {
             equal = false;
         }
-        return equal ? List.of() : Collections.singletonList(field);
+        return equal ? List.of() : List.of(new PayloadDifference(field, change));
     }
 
-    private List<@Nullable StateField> compareFields(Object sent, Object copy, @Nullable StateField parent, int depth) {
+    private List<PayloadDifference> compareFields(Object sent, Object copy, @Nullable StateField parent, int depth) {
         JsonShape shape = check.shape(sent.getClass());
-        Object read = check.shape(copy.getClass()).opaque ? check.copyAsOwnClass(sent) : copy;
-        Map<String, StateField> readFields = check.shape(read.getClass()).fields;
-        List<@Nullable StateField> differences = new ArrayList<>();
+        boolean asOwnClass = check.shape(copy.getClass()).opaque;
+        Object read = asOwnClass ? check.copyAsOwnClass(sent) : copy;
+        JsonShape readShape = check.shape(read.getClass());
+        List<PayloadDifference> differences = new ArrayList<>();
         shape.fields.forEach((name, field) -> {
-            StateField other = readFields.get(name);
+            StateField other = readShape.fields.get(name);
             // A class of the receiver's own may lack fields on purpose. A base class loses them.
             boolean counts = read == UNTYPED
                     ? shape.writtenEmpty
                     : other != null || read.getClass().isInstance(sent);
             if (counts && (parent == null || !parent.ignores(name))) {
                 StateField named = parent == null || parent.transferred() ? field : parent;
-                differences.addAll(compare(field.of(sent), other == null ? null : other.of(read), named, depth));
+                var found = compare(field.of(sent), other == null ? null : other.of(read), named, depth);
+                if (!found.isEmpty()) {
+                    boolean serialized = other != null && (field.hasSerializer() || other.hasSerializer());
+                    differences.addAll(serialized ? List.of(new PayloadDifference(named, Change.FORMAT)) : found);
+                }
             }
         });
-        return differences.size() < 2 ? differences : new ArrayList<>(new LinkedHashSet<>(differences));
+        readShape.readOnly.forEach((name, other) -> {
+            StateField field = shape.readOnly.getOrDefault(name, shape.fields.get(name));
+            if (field != null && (parent == null || !parent.ignores(name)) && isUnset(field.of(sent), other, read)) {
+                differences.add(new PayloadDifference(other, Change.READ_ONLY));
+            }
+        });
+        if (differences.isEmpty()) {
+            return differences;
+        }
+        List<PayloadDifference> distinct = List.copyOf(new LinkedHashSet<>(differences));
+        return asOwnClass ? check.forUnknownReceiver(sent, distinct) : distinct;
     }
 
+    /** Whether a value has not arrived in a field, which is null or has the default of a primitive type. */
+    private static boolean isUnset(@Nullable Object sent, StateField field, Object copy) {
+        Object read = field.of(copy);
+        return sent != null && (read == null || (field.field().getType().isPrimitive() && !sent.equals(read)));
+    }
+
+    /** Whether a format of the field, or else one of the mapper, has changed a simple value. */
+    private boolean isFormatted(Object sent, Object read, @Nullable StateField field) {
+        if (field != null && field.hasFormat()) {
+            return true;
+        }
+        return ClassUtil.isJDKClass(sent.getClass())
+                && check.hasOwnFormat(sent)
+                && check.json(sent).equals(check.json(read));
+    }
     /** In a set or map, an element is compared with the copy that differs least from it. */
-    private List<@Nullable StateField> compareElements(
-            Object sent, Object read, @Nullable StateField field, int depth) {
+    private List<PayloadDifference> compareElements(Object sent, Object read, @Nullable StateField field, int depth) {
         List<?> elements = elements(sent, MAX_VALUES);
         int size = elements.size();
         List<?> copies = read == UNTYPED ? Collections.nCopies(size, read) : elements(read, MAX_VALUES);
         if (copies.size() != size) {
-            return Collections.singletonList(field);
+            return List.of(new PayloadDifference(field, null));
         }
         complete &= size > 0;
         boolean ordered = read == UNTYPED || read instanceof List || read instanceof Object[];
-        List<@Nullable StateField> differences = new ArrayList<>();
-        for (int i = 0, mismatches = 0; i < size && mismatches < MAX_MISMATCHES; i++) {
+        List<PayloadDifference> differences = new ArrayList<>();
+        for (int i = 0, tried = 0; i < size && tried < MAX_MISMATCHES; i++) {
             var fewest = compare(elements.get(i), copies.get(i), field, depth);
-            for (int j = i + 1; j < size && !ordered && !fewest.isEmpty(); j++, mismatches++) {
+            for (int j = i + 1; j < size && !ordered && mismatches(fewest) > 0; j++, tried++) {
                 var other = compare(elements.get(i), copies.get(j), field, depth);
-                if (other.size() < fewest.size()) {
+                if (mismatches(other) < mismatches(fewest)) {
                     fewest = other;
                     Collections.swap(copies, i, j);
                 }
@@ -141,6 +175,14 @@ final class PayloadComparison {
             differences.addAll(fewest);
         }
         return Collections.unmodifiableList(differences);
+    }
+
+    private static long mismatches(List<PayloadDifference> differences) {
+        return differences.isEmpty()
+                ? 0
+                : differences.stream()
+                        .filter(PayloadDifference::suggestsMismatch)
+                        .count();
     }
 
     /** Text, numbers and times, which make up most of a payload, and whose {@code equals} can be trusted. */

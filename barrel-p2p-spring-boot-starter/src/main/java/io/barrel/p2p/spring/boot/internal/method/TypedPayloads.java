@@ -34,7 +34,7 @@ public final class TypedPayloads {
     public ByteBuffer of(@Nullable Object value) {
         ByteBuffer payload = unchecked(value);
         if (value != null && writer instanceof JacksonPayloadConverter json) {
-            json.check().sending(value, payload, value.getClass());
+            json.check().sending(value, payload, null);
         }
         return payload;
     }

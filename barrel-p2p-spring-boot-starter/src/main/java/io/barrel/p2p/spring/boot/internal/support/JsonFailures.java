@@ -62,10 +62,16 @@ public final class JsonFailures {
 
     /** For a class whose objects are read back with other values. */
     public static String loses(Type type, String fields, boolean writtenEmpty) {
-        return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of " + fields
-                + ". Add getters, and setters or a @JsonCreator, or make it a record. If a base class is declared in"
-                + " its place, annotate that with @JsonTypeInfo and @JsonSubTypes. Make a field transient if it is not"
-                + " to be sent";
+        String cause =
+                type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of " + fields;
+        String subtypes =
+                "If a base class is declared in its place, annotate that with @JsonTypeInfo and @JsonSubTypes";
+        return type instanceof Class<?> raw && raw.isRecord()
+                ? cause
+                        + ". Check that its constructor keeps the value, and that Jackson can write and read all of it. "
+                        + subtypes
+                : cause + ". Add getters, and setters or a @JsonCreator, or make it a record. " + subtypes
+                        + ". Make a field transient if it is not to be sent";
     }
 
     /** For a value that the type of its map cannot read. */

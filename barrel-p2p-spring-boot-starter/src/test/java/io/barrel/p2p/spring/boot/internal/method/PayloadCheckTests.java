@@ -27,9 +27,12 @@ import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
+import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -39,16 +42,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,13 +66,19 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.LinkedMultiValueMap;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 @SuppressWarnings({"unused", "NullAway", "FieldCanBeStatic", "JavaUtilDate", "ArrayRecordComponent"})
 class PayloadCheckTests {
@@ -552,9 +565,6 @@ class PayloadCheckTests {
                 arguments(new Partial(SECRET), "$Partial loses the value of its field note"),
                 arguments(new Flag(SECRET, true), "its field isOn"),
                 arguments(new Filter(), "its field at"),
-                arguments(new FinalField(SECRET), "its field id"),
-                arguments(new Holder(new Wider()), "$Wider loses the value of its field note"),
-                arguments(new Rounded(LocalTime.of(1, 2, 3)), "its field at"),
                 arguments(hidden(5), "its field cents"));
     }
 
@@ -577,6 +587,134 @@ class PayloadCheckTests {
         assertThat(store(payload).isPresent()).isEqualTo(payload instanceof Fluent);
     }
 
+    static class Cents extends ValueSerializer<BigDecimal> {
+
+        @Override
+        public void serialize(BigDecimal value, JsonGenerator json, SerializationContext context) {
+            json.writeNumber(value.setScale(2, RoundingMode.HALF_UP));
+        }
+    }
+
+    record Priced(@JsonSerialize(contentUsing = Cents.class) List<BigDecimal> prices) {}
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Lines(String id, List<String> lines) {}
+
+    record Accounts(Set<Account> all) {}
+
+    record Formatted(
+            @JsonFormat(shape = JsonFormat.Shape.OBJECT) Hidden content) {}
+
+    static Stream<Arguments> changedPayloads() {
+        Set<Account> accounts = LongStream.range(0, 100)
+                .mapToObj(id -> new Account(id, SECRET + id))
+                .collect(Collectors.toUnmodifiableSet());
+        return Stream.of(
+                arguments(new Rounded(LocalTime.of(1, 2, 3)), "its field at arrives changed, because a format"),
+                arguments(new Priced(List.of(new BigDecimal("1.005"))), "its field prices arrives changed"),
+                arguments(new Account(7L, SECRET), "its field id arrives changed, because it is READ_ONLY"),
+                arguments(new Accounts(accounts), "its field id arrives changed"),
+                arguments(new Lines(SECRET, List.of()), "its field lines arrives changed, because an empty value"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changedPayloads")
+    void changeThatJacksonWasAskedForIsAdvice(Object payload, String cause) {
+        converter.check().declared(payload.getClass(), true);
+        send(payload);
+
+        assertThat(store(payload)).isEmpty();
+        assertThat(problems.snapshot()).isEmpty();
+        assertThat(problems.advice()).singleElement().asString().contains(cause).doesNotContain(SECRET);
+    }
+
+    @Test
+    void formatOfTheMapperIsAdviceToo() {
+        JacksonPayloadConverter days = converter(JsonMapper.builder()
+                .defaultDateFormat(new SimpleDateFormat("yyyy-MM-dd", Locale.ROOT))
+                .build());
+
+        days.send(new Date(5), Date.class);
+
+        assertThat(problems.snapshot()).isEmpty();
+        assertThat(problems.advice()).singleElement().asString().contains("because a format");
+    }
+
+    @Test
+    void formatOfAFieldExcusesNoLossWithinItsValue() {
+        send(new Formatted(hidden(5)));
+
+        assertThat(problems.snapshot()).singleElement().asString().contains("its field cents");
+    }
+
+    static Stream<Arguments> payloadsThatTheirOwnClassDoesNotRestore() {
+        return Stream.of(
+                arguments(new FinalField(SECRET), FinalField.class, "its field id"),
+                arguments(List.of(new FinalField(SECRET)), FinalField[].class, "its field id"),
+                arguments(new Holder(new Wider()), Holder.class, "its field note"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("payloadsThatTheirOwnClassDoesNotRestore")
+    void fieldInTheJsonIsAdviceUntilAListenerDeclaresItsClass(Object payload, Class<?> declared, String field) {
+        TypedPayloads payloads = new TypedPayloads(converter, converter, "the payload");
+        converter.check().declared(Object.class, true);
+
+        payloads.of(payload);
+        store(payload);
+        assertThat(problems.snapshot()).isEmpty();
+        assertThat(problems.advice()).singleElement().asString().contains(field + " arrives changed");
+
+        converter.check().declared(declared, true);
+        payloads.of(payload);
+        assertThat(problems.snapshot()).singleElement().asString().contains("loses the value of " + field);
+    }
+
+    @Test
+    void fieldInTheJsonIsAWarningIfTheReceiversTypeIsKnown() {
+        send(new FinalField(SECRET));
+
+        assertThat(problems.snapshot()).singleElement().asString().contains("loses the value of its field id");
+    }
+
+    record Tags(Set<String> names, Set<Long> ids) {}
+
+    @Test
+    void setArrivesInItsOrderUnlessTheMapperNamesAClass() {
+        Tags sent = new Tags(new LinkedHashSet<>(List.of("c", "a", "b")), new LinkedHashSet<>(List.of(3L, 1L, 2L)));
+        ByteBuffer json = converter.write(sent, Tags.class);
+
+        Tags read = (Tags) converter.convert(json, Tags.class);
+
+        assertThat(read.names()).containsExactly("c", "a", "b");
+        assertThat(read.ids()).containsExactly(3L, 1L, 2L);
+        assertThat(MAPPER.readValue("[]", Set.class).getClass()).isEqualTo(HashSet.class);
+        Stream.of(TreeSet.class, HashSet.class).forEach(named -> {
+            JsonMapper own = JsonMapper.builder()
+                    .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, named))
+                    .build();
+            assertThat(((Tags) converter(own).convert(json, Tags.class)).ids()).isExactlyInstanceOf(named);
+        });
+    }
+
+    record Page<T extends Rule>(List<T> items, int total) {}
+
+    record Range<T extends Comparable<T>>(List<T> ends) {}
+
+    @Test
+    void wildcardWhoseBoundCannotBeCreatedIsReadAsAnObject() {
+        Type page = DeclaredTypes.resolve(new ParameterizedTypeReference<Page<?>>() {}.getType(), Object.class);
+        Type range = DeclaredTypes.resolve(new ParameterizedTypeReference<Range<?>>() {}.getType(), Object.class);
+        converter.check().declared(page, true);
+        converter.check().declared(range, true);
+
+        assertThat(converter.convert(converter.write(new Page<>(List.of(new Above(1)), 7), Page.class), page))
+                .hasToString("Page[items=[{limit=1}], total=7]");
+        assertThat(converter.convert(converter.write(new Range<>(List.of(1, 2)), Range.class), range))
+                .hasToString("Range[ends=[1, 2]]");
+        assertThat(problems.snapshot()).isEmpty();
+    }
+
     static Stream<Object> completePayloads() {
         Derived derived = new Derived("a");
         assertThat(derived.hashCode()).isNotZero();
@@ -595,7 +733,7 @@ class PayloadCheckTests {
                 prefixed,
                 tree,
                 new Sku("a"),
-                new Account(7L, "ann"),
+                new Account(null, "ann"),
                 new Shallow(hidden(5)),
                 new Untyped(Map.of(
                         "sum",
@@ -654,6 +792,7 @@ class PayloadCheckTests {
     @Test
     void finalCollectionIsLostOnlyIfItHasElements() {
         Cart cart = new Cart();
+        converter.check().declared(Cart.class, true);
         for (int i = 0; i < 50; i++) {
             store(cart);
         }
