@@ -10,7 +10,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>A broadcast is delivered at most once per subscription, on the node that published it too. Broadcasts of one node
  * to one topic arrive in the order in which they were published, unless one had to be repaired or a neighbour was added
- * or removed meanwhile; there is no other guarantee.
+ * or removed meanwhile; there is no other guarantee. A node that starts may get broadcasts of the last 10 seconds, also
+ * those that it delivered in an earlier process.
  */
 public interface Gossip {
 
