@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import java.lang.reflect.Array;
@@ -70,19 +71,23 @@ final class ExceptionFactory {
                 .orElse(null);
     }
 
-    /** Whether some exceptions of the class can be created. It calls the creators that take nothing but a message. */
+    /** Whether a creator fits, though it may yet build another message. No code of the class runs. */
     boolean canCreate() {
-        Throwable cause = new RuntimeException();
-        ExceptionEnvelope sample = new ExceptionEnvelope(List.of(), "message", Map.of());
-        return MessageConstructors.of(type).isPresent()
-                || creators()
-                        .flatMap(creator -> Stream.ofNullable(candidateFor(creator, sample, cause)))
-                        .anyMatch(candidate -> !candidate.guessed()
-                                || candidate.arguments().stream()
-                                                .filter(each -> !cause.equals(each))
-                                                .count()
-                                        > 1
-                                || create(candidate, sample, cause) != null);
+        return MessageConstructors.exists(type) || creators().anyMatch(this::fits);
+    }
+
+    private boolean fits(Executable creator) {
+        List<Class<?>> others = Stream.of(creator.getParameters())
+                .filter(parameter -> !properties.containsKey(name(parameter)))
+                .<Class<?>>map(Parameter::getType)
+                .filter(other -> !other.isAssignableFrom(RemoteErrorException.class))
+                .toList();
+        return others.isEmpty() || others.equals(List.of(String.class));
+    }
+
+    private static String name(Parameter parameter) {
+        String given = ExceptionProperty.name(parameter);
+        return given.isEmpty() ? parameter.getName() : given;
     }
 
     private Stream<Executable> creators() {
@@ -106,8 +111,7 @@ final class ExceptionFactory {
         boolean guessed = false;
         for (int i = 0; i < parameters.length; i++) {
             Parameter parameter = parameters[i];
-            String given = ExceptionProperty.name(parameter);
-            String name = given.isEmpty() ? parameter.getName() : given;
+            String name = name(parameter);
             ByteBuffer value = envelope.properties().get(name);
             if (value != null || properties.containsKey(name)) {
                 // A property that the other node does not have is null, zero or false, as in any payload.

@@ -304,6 +304,18 @@ class DeclaredExceptionTests {
         assertThat(read(payload.replace("$SoldOutException", type))).isInstanceOf(RemoteErrorException.class);
     }
 
+    interface Trapped {
+
+        void run() throws Trap;
+    }
+
+    @Test
+    void checkAtTheStartRunsNothingOfADeclaredClass() throws NoSuchMethodException {
+        exceptions(Trapped.class, Trapped.class.getMethod("run")).check();
+
+        assertThat(sprung).isFalse();
+    }
+
     private static boolean sprung;
 
     static class Trap extends RuntimeException {
@@ -312,6 +324,12 @@ class DeclaredExceptionTests {
 
         static {
             sprung = true;
+        }
+
+        final int code = 1;
+
+        Trap(String message) {
+            super(message);
         }
     }
 

@@ -43,7 +43,7 @@ public final class DeclaredTypes {
 
     /** Replaces each {@code ?} by {@code Object}, whatever the bound of its type parameter. */
     static Type withoutWildcards(Type type) {
-        return new DeclaredTypes(false).substitute(type);
+        return type.getTypeName().contains("?") ? new DeclaredTypes(false).substitute(type) : type;
     }
 
     private void collect(Type type) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
@@ -45,11 +46,24 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         return check;
     }
 
+    /** Jackson reads a wildcard as the bound of its type parameter. If that fails, it is read as {@code Object}. */
     @Override
     public @Nullable Object convert(ByteBuffer payload, Type type) {
-        return readers.computeIfAbsent(type, this::reader).read(payload);
+        try {
+            return readers.computeIfAbsent(type, this::reader).read(payload);
+        } catch (DatabindException e) {
+            Type unbounded = DeclaredTypes.withoutWildcards(type);
+            if (unbounded.equals(type)) {
+                throw e;
+            }
+            try {
+                return readers.computeIfAbsent(unbounded, this::reader).read(payload);
+            } catch (DatabindException again) {
+                e.addSuppressed(again);
+                throw e;
+            }
+        }
     }
-
     /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */
     public @Nullable Object convertPart(ByteBuffer part, Type type) {
         return readers.computeIfAbsent(type, this::reader).readPart(part);
@@ -62,15 +76,9 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private JsonPayloadReader reader(Type type) {
-        return new JsonPayloadReader(readingMapper.obtain(), lenientMapper, mapper.constructType(readableType(type)));
+        return new JsonPayloadReader(readingMapper.obtain(), lenientMapper, mapper.constructType(type));
     }
 
-    /** Jackson reads a wildcard as the bound of its type parameter. If it cannot create that, it reads an object. */
-    Type readableType(Type type) {
-        return type.getTypeName().contains("?") && !check.isReadable(type)
-                ? DeclaredTypes.withoutWildcards(type)
-                : type;
-    }
     /**
      * Writes a collection by the declared type of its elements and any other value by its class, as Spring's own
      * converters do. Settings with which the mapper could not read its own output are ignored.

@@ -30,8 +30,11 @@ final class OrderedSets extends SimpleAbstractTypeResolver {
 
     @Override
     public @Nullable JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
+        // A specialized type would lose what annotations say about the elements.
         return type.hasRawClass(Set.class) && hasDefaultClass(type)
-                ? config.getTypeFactory().constructSpecializedType(type, LinkedHashSet.class)
+                ? config.getTypeFactory()
+                        .constructCollectionType(LinkedHashSet.class, type.getContentType())
+                        .withHandlersFrom(type)
                 : null;
     }
 

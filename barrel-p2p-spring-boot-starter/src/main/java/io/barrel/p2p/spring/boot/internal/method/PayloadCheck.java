@@ -83,10 +83,12 @@ public final class PayloadCheck {
     /** Reports what a declared type shows without a value. This node receives such payloads, or else sends them. */
     public void declared(Type type, boolean received) {
         if (declared.add(List.of(type, received))) {
-            shapes(converter.readableType(type)).forEach(shape -> {
-                if (received && !ClassUtil.isJDKClass(shape.raw)) {
-                    receivedClasses.add(shape.raw);
-                }
+            if (received) {
+                shapes(type)
+                        .filter(shape -> !ClassUtil.isJDKClass(shape.raw))
+                        .forEach(shape -> receivedClasses.add(shape.raw));
+            }
+            shapes(DeclaredTypes.withoutWildcards(type)).forEach(shape -> {
                 Stream.ofNullable(shape.unreadable).forEach(reason -> problems.report(shape.raw, reason, received));
                 // A final field may be a constant, such as a logger.
                 problems.lost(
@@ -103,11 +105,6 @@ public final class PayloadCheck {
     /** Names a class that cannot arrive, as advice. The cause and the fix are sentences. */
     public void advise(Class<?> type, String cause, String fix) {
         problems.advise(type, cause, fix);
-    }
-
-    /** Whether Jackson can create objects of a type and of the types nested in it. */
-    boolean isReadable(Type type) {
-        return shapes(type).allMatch(shape -> shape.unreadable == null);
     }
 
     /** Whether a payload is known to arrive whole as a type, without a look at it. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.messaging.simp.SimpAttributes;
@@ -36,7 +37,7 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
     /** More stalled clients than this delay the closing of other connections, but not the end of their sessions. */
     private static final int CLOSING_THREADS = 16;
 
-    /** How long the end of sessions waits for their connections to close. Only a stalled client needs that long. */
+    /** How long the end of sessions waits for their connections to begin closing, if all threads are occupied. */
     private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Logger log = LoggerFactory.getLogger(StompBridge.LOGGER);
@@ -81,8 +82,19 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
     }
 
     /** A connection stays known until it has closed, although its session may have ended before. */
-    private record Connection(
-            WebSocketSession socket, WebSocketHandler handler, AtomicBoolean ended, CountDownLatch closed) {
+    private static final class Connection {
+
+        private final WebSocketSession socket;
+        private final WebSocketHandler handler;
+        private final AtomicBoolean ended = new AtomicBoolean();
+        private final CountDownLatch closed = new CountDownLatch(1);
+        private volatile @Nullable Thread closer;
+
+        Connection(WebSocketSession socket, WebSocketHandler handler) {
+            this.socket = socket;
+            this.handler = handler;
+        }
+
         /** Returns true only once. */
         boolean markEnded() {
             return ended.compareAndSet(false, true);
@@ -101,6 +113,7 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         }
 
         void close() {
+            closer = Thread.currentThread();
             try {
                 socket.close(CloseStatus.POLICY_VIOLATION);
             } catch (IOException | IllegalStateException e) {
@@ -110,16 +123,21 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
             }
         }
 
-        /** A SockJS session has its status, and is no longer open, before it writes to its client. */
+        /** A close has decided the status by the time that it waits for its client. */
         void awaitClose(long deadline) {
             try {
                 boolean returned = false;
-                while (!returned && socket.isOpen() && deadline - System.nanoTime() > 0) {
+                while (!returned && !isCloserWaiting() && deadline - System.nanoTime() > 0) {
                     returned = closed.await(1, TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+
+        private boolean isCloserWaiting() {
+            Thread thread = closer;
+            return thread != null && thread.getState() != Thread.State.RUNNABLE;
         }
     }
 
@@ -132,9 +150,7 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         @Override
         public void afterConnectionEstablished(WebSocketSession socket) throws Exception {
             if (socket.isOpen()) { // another decorator may have closed it
-                byId.put(
-                        socket.getId(),
-                        new Connection(socket, getDelegate(), new AtomicBoolean(), new CountDownLatch(1)));
+                byId.put(socket.getId(), new Connection(socket, getDelegate()));
             }
             super.afterConnectionEstablished(socket);
         }

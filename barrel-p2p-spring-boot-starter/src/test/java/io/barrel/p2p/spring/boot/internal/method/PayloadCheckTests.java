@@ -697,6 +697,31 @@ class PayloadCheckTests {
         });
     }
 
+    record RefinedSet(
+            @JsonDeserialize(contentAs = Above.class) Set<Rule> rules) {}
+
+    @Test
+    void elementsOfASetAreReadAsItsAnnotationSays() {
+        RefinedSet sent = new RefinedSet(Set.of(new Above(1)));
+
+        assertThat(converter.convert(converter.write(sent, RefinedSet.class), RefinedSet.class))
+                .isEqualTo(sent);
+    }
+
+    record Choice<T extends Enum<T>>(List<T> all) {}
+
+    record Annotated<T extends Event>(T event, Rule rule) {}
+
+    @Test
+    void wildcardKeepsItsBoundBesideATypeThatCannotBeCreated() {
+        Annotated<Paid> sent = new Annotated<>(new Paid(1), null);
+
+        assertThat(converter.convert(
+                        converter.write(sent, Annotated.class),
+                        new ParameterizedTypeReference<Annotated<?>>() {}.getType()))
+                .isEqualTo(sent);
+    }
+
     record Page<T extends Rule>(List<T> items, int total) {}
 
     record Range<T extends Comparable<T>>(List<T> ends) {}
@@ -712,6 +737,10 @@ class PayloadCheckTests {
                 .hasToString("Page[items=[{limit=1}], total=7]");
         assertThat(converter.convert(converter.write(new Range<>(List.of(1, 2)), Range.class), range))
                 .hasToString("Range[ends=[1, 2]]");
+        assertThat(converter.convert(
+                        converter.write(new Choice<>(List.of(TimeUnit.DAYS)), Choice.class),
+                        new ParameterizedTypeReference<Choice<?>>() {}.getType()))
+                .hasToString("Choice[all=[DAYS]]");
         assertThat(problems.snapshot()).isEmpty();
     }
 
