@@ -722,6 +722,20 @@ class PayloadCheckTests {
                 .isEqualTo(sent);
     }
 
+    record Branch<T extends Branch<?>>(List<T> children) {}
+
+    @Test
+    void wildcardMayBeBoundByItsOwnClass() {
+        Type type = DeclaredTypes.resolve(new ParameterizedTypeReference<Branch<?>>() {}.getType(), Object.class);
+        converter.check().declared(type, true);
+        Branch<?> sent = new Branch<>(List.of(new Branch<>(List.of())));
+
+        Object read = converter.convert(converter.send(sent, type), type);
+
+        assertThat(MAPPER.writeValueAsString(read)).isEqualTo(MAPPER.writeValueAsString(sent));
+        assertThat(problems.snapshot()).isEmpty();
+    }
+
     record Page<T extends Rule>(List<T> items, int total) {}
 
     record Range<T extends Comparable<T>>(List<T> ends) {}
