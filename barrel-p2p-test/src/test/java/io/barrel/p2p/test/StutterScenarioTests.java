@@ -19,8 +19,11 @@ class StutterScenarioTests {
     /** Mostly small clusters, and one that is larger than an active view. */
     private static final int[] SIZES = {2, 2, 3, 3, 3, 3, 4, 4, 5, 7};
 
-    /** Pauses below a second (27, 57), broadcasts that are lost with a link (31), and a late reconnect (6434). */
-    private static final long[] REGRESSIONS = {27, 31, 57, 6434};
+    /**
+     * Pauses below a second (27, 57), broadcasts that are lost with a link (31), a hand-over that is read late (664),
+     * and a late reconnect (6434).
+     */
+    private static final long[] REGRESSIONS = {27, 31, 57, 664, 6434};
 
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");

@@ -249,7 +249,8 @@ final class Participation {
             loseAll(LossReason.UNFIT);
         }
         boolean alone = Candidates.isAlone(known, self);
-        settle(known, alone ? 0 : linkedSince, alone || awaitsLease() ? now : readUntil, quietAt, now);
+        long knownUntil = alone || awaitsLease() ? now : readUntil;
+        settle(known, alone ? 0 : linkedSince, knownUntil, quietAt, now);
         wakeAt(handOvers.announcedUntil());
         Map<NodeId, Claim> candidates = Candidates.of(known);
         if (assignment == null || !assignment.hasCandidates(candidates)) {
@@ -267,7 +268,7 @@ final class Participation {
         assignment = next;
         if (!free.isEmpty() && isEligible(known, gateOpen, now) && candidates.containsKey(self)) {
             long term = clock.now();
-            free.forEach(seat -> tryClaim(known, seat, next, new Fence(term, self), now));
+            free.forEach(seat -> tryClaim(known, seat, next, new Fence(term, self), knownUntil, now));
         }
         rebalance(next, now);
         preempt(candidates);
@@ -382,14 +383,20 @@ final class Participation {
         return new LocalSeat(fence, State.HELD, 0);
     }
 
-    private void tryClaim(ClaimGroup known, int seat, SeatAssignment next, Fence fence, long now) {
+    private void tryClaim(ClaimGroup known, int seat, SeatAssignment next, Fence fence, long readUntil, long now) {
         if (now < backoff.until(seat)) {
             wakeAt(backoff.until(seat));
             return;
         }
         if (handOvers.isReservedFor(seat, self, now)) {
-            // The former holder has finished and named only this node, so there is no need to wait.
-            seats.put(seat, settled(seat, fence));
+            if (readUntil < now) {
+                // After a pause, the others may stop waiting for this node before they get its claim.
+                seats.put(seat, new LocalSeat(fence, State.SETTLING, now));
+                wakeAt(now + StartupGate.CHECK_MILLIS);
+            } else {
+                // The former holder has finished and named only this node, so there is no need to wait.
+                seats.put(seat, settled(seat, fence));
+            }
             return;
         }
         long reserved = Math.max(claimsFrom, handOvers.reservedUntil(seat, now));
