@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.recursive.comparison.ComparingFields;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -202,7 +204,17 @@ class GeneratedPayloadTests {
                         .withComparatorForType(
                                 Comparator.nullsFirst(Comparator.comparing(ZonedDateTime::toInstant)),
                                 ZonedDateTime.class)
+                        .withEqualsForType(GeneratedPayloadTests::isWholeSet, Set.class)
                         .isEqualTo(received))
                 == null;
+    }
+
+    /** AssertJ takes no unordered set for a {@code LinkedHashSet}, which is what arrives. */
+    private static boolean isWholeSet(@Nullable Set<?> sent, @Nullable Set<?> received) {
+        if (sent == null || received == null) {
+            return sent == null && received == null;
+        }
+        return sent.size() == received.size()
+                && sent.stream().allMatch(one -> received.stream().anyMatch(other -> isWhole(one, other)));
     }
 }
