@@ -21,9 +21,9 @@ class StutterScenarioTests {
 
     /**
      * Pauses below a second (27, 57), broadcasts that are lost with a link (31), a hand-over that is read late (664),
-     * and a late reconnect (6434).
+     * a result that is only announced (5000), and a late reconnect (6434).
      */
-    private static final long[] REGRESSIONS = {27, 31, 57, 664, 6434};
+    private static final long[] REGRESSIONS = {27, 31, 57, 664, 5000, 6434};
 
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");

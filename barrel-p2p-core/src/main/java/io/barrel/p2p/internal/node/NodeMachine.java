@@ -108,6 +108,7 @@ public final class NodeMachine {
                 membership(),
                 roster(),
                 states,
+                gossip.tree()::isMissingBroadcasts,
                 session -> witnesses.ping(session, clock().wallMillis()));
         this.handOver = new HandOverProtocol(self, states, ports.links(), effects);
         this.lifecycle = new MembershipLifecycle(context, overlay, gossip, roster, states, leaveProtocol, handOver);

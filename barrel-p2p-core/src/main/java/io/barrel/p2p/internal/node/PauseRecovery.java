@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -41,6 +42,7 @@ final class PauseRecovery {
     private final RosterReplica roster;
     private final ReplicatedStates states;
     private final List<CatchUp> replicas;
+    private final BooleanSupplier isMissingBroadcasts;
     private final LongConsumer ping;
     private final long timeoutMillis;
 
@@ -59,11 +61,12 @@ final class PauseRecovery {
     /** Whether claims and schedules were told that this node may have been replaced. */
     private boolean catchingUp;
 
-    /** Whether broadcasts may have been lost with a link since the pause. */
+    /** Whether broadcasts may have been lost with a link since the pause, or were only announced. */
     private boolean behind;
 
     private long lastInputAt;
     private long resumedAt;
+    private long caughtUpAt = Long.MIN_VALUE;
     private long nextPingAt;
     private long linkLostAt = Long.MIN_VALUE;
 
@@ -80,6 +83,7 @@ final class PauseRecovery {
             HyParView overlay,
             RosterReplica roster,
             ReplicatedStates states,
+            BooleanSupplier isMissingBroadcasts,
             LongConsumer ping) {
         this.context = context;
         this.health = pauses.health();
@@ -87,6 +91,7 @@ final class PauseRecovery {
         this.overlay = overlay;
         this.roster = roster;
         this.states = states;
+        this.isMissingBroadcasts = isMissingBroadcasts;
         this.ping = ping;
         NodeSettings settings = context.settings;
         this.replicas = settings.withRoster()
@@ -228,6 +233,8 @@ final class PauseRecovery {
 
     private void onAcknowledged(Set<NodeId> peers, long sentAt, long presentMillis) {
         long now = context.now;
+        // The answer of one neighbour does not bring the broadcasts that wait in the link of another.
+        behind |= caughtUpAt < resumedAt && isMissingBroadcasts.getAsBoolean();
         // While the node keeps its seats, an answer counts only once it has what it has missed.
         if (!behind || catchingUp) {
             health.onAcknowledged(sentAt, presentMillis, now);
@@ -252,6 +259,7 @@ final class PauseRecovery {
 
     private void endCatchUp() {
         behind = false;
+        caughtUpAt = context.now;
         nextPingAt = context.now;
         catchingUp = false;
         sources = Set.of();

@@ -435,6 +435,11 @@ public final class Plumtree {
         return new GossipStatus(tree.eager(), tree.lazy(), cache.size(), cache.bytes(), missing.size());
     }
 
+    /** Whether a broadcast was announced, and has not arrived yet. */
+    public boolean isMissingBroadcasts() {
+        return missing.size() > 0;
+    }
+
     /** Whether a broadcast with that id was delivered here, as long as it is remembered. */
     public boolean hasSeen(MessageId id) {
         return seen.contains(id);
