@@ -36,6 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
@@ -122,6 +124,54 @@ class StreamsTests extends LocalNodesTest {
         assertThat(seen.join().node()).isEqualTo(a().name);
         assertThat(seen.join().tag()).isEqualTo("talk");
         assertThat(seen.join().context()).containsEntry("trace", "7");
+    }
+
+    @Test
+    void blockingCallsGoOnWhileCallbacksOccupyAllThreadsForReplies() throws Exception {
+        startPair();
+        CompletableFuture<Long> received = new CompletableFuture<>();
+        CountDownLatch occupied = new CountDownLatch(4);
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        b().p2p.streams().accept("upload", stream -> {
+            received.complete(sum(stream.input()));
+            stream.output().write(7);
+        });
+        byte[] content = random(8 << 20);
+
+        try (PeerStream stream = open("upload")) {
+            for (long free = occupied.getCount(); free > 0; free--) {
+                blockInCallback(occupied, finished);
+            }
+            FutureTask<Integer> upload = new FutureTask<>(() -> {
+                for (int at = 0; at < content.length; at += 8_192) {
+                    stream.output().write(content, at, 8_192);
+                }
+                stream.output().close();
+                // Without a thread that waits for it, the answer is passed to the threads for replies.
+                return ForkJoinPool.commonPool().submit(() -> stream.input().read()).get();
+            });
+            new Thread(upload).start();
+
+            assertThat(upload).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(7);
+            assertThat(get(received)).isEqualTo(sum(new ByteArrayInputStream(content)));
+        } finally {
+            finished.complete(null);
+        }
+    }
+
+    /** Returns when one more callback of a request blocks. */
+    private void blockInCallback(CountDownLatch occupied, CompletableFuture<Void> until) {
+        long free = occupied.getCount();
+        CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
+        b().p2p.messaging().handle("late" + free, message -> reply);
+        a().p2p.messaging()
+                .request(b().name, "late" + free, ByteBuffer.allocate(1), AWAIT_TIMEOUT)
+                .thenRun(() -> {
+                    occupied.countDown();
+                    until.join();
+                });
+        reply.complete(ByteBuffer.allocate(0));
+        await().atMost(AWAIT_TIMEOUT).until(() -> occupied.getCount() < free);
     }
 
     @Test

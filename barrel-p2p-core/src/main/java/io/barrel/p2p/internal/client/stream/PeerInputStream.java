@@ -15,7 +15,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a stream and blocks until there is something. One thread reads at a time; others wait. */
+/** Reads a stream and blocks until there is something. Any thread may read; a lock admits one at a time. */
 final class PeerInputStream extends InputStream {
 
     private final StreamChannel channel;
@@ -81,7 +81,7 @@ final class PeerInputStream extends InputStream {
     /** Waits for bytes; false at the end of the stream. */
     private boolean fill() throws IOException {
         while (!hasBuffered() && !ended) {
-            CompletableFuture<List<ByteBuffer>> pending = next == null ? channel.read() : next;
+            CompletableFuture<List<ByteBuffer>> pending = next == null ? channel.readDirect() : next;
             next = pending;
             List<ByteBuffer> received = StreamFutures.await(pending);
             next = null;

@@ -11,7 +11,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes a stream and blocks while the other side does not read. Some writes are under way while the application
- * prepares the next one. For one thread at a time.
+ * prepares the next one. The loop completes them in order, so it is enough to wait for the last. For one thread at a
+ * time.
  */
 final class PeerOutputStream extends OutputStream {
 
@@ -65,7 +66,7 @@ final class PeerOutputStream extends OutputStream {
             inFlight = 0;
         }
         inFlight += Math.max(MIN_WRITE_COST, content.remaining());
-        written = channel.write(content);
+        written = channel.writeDirect(content);
     }
 
     /** Ends this direction of the stream. */

@@ -21,6 +21,19 @@ public interface StreamChannel {
     /** Completes with the next bytes that have arrived, or with none at the end of the stream. */
     CompletableFuture<List<ByteBuffer>> read();
 
+    /**
+     * As {@link #write}, for a caller that only blocks on the future. It may complete on the loop, so it must not reach
+     * the application.
+     */
+    default CompletableFuture<Void> writeDirect(ByteBuffer content) {
+        return write(content);
+    }
+
+    /** As {@link #read}, for a caller as that of {@link #writeDirect}. */
+    default CompletableFuture<List<ByteBuffer>> readDirect() {
+        return read();
+    }
+
     /** Recycles a buffer from {@link #read}. For each at most once, and not if the application has got the buffer. */
     void release(ByteBuffer buffer);
 

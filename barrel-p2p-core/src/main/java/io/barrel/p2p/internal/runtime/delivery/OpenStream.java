@@ -104,13 +104,27 @@ final class OpenStream implements StreamChannel {
 
     @Override
     public CompletableFuture<Void> write(ByteBuffer content) {
+        return write(content, false);
+    }
+
+    @Override
+    public CompletableFuture<Void> writeDirect(ByteBuffer content) {
+        return write(content, true);
+    }
+
+    private CompletableFuture<Void> write(ByteBuffer content, boolean direct) {
         List<StreamChunk> chunks = state.chunks(content);
-        return call(content.remaining(), writing, () -> state.write(chunks, peerStreams.now()));
+        return call(content.remaining(), direct, writing, () -> state.write(chunks, peerStreams.now()));
     }
 
     @Override
     public CompletableFuture<List<ByteBuffer>> read() {
-        return call(0, reading, () -> {});
+        return call(0, false, reading, () -> {});
+    }
+
+    @Override
+    public CompletableFuture<List<ByteBuffer>> readDirect() {
+        return call(0, true, reading, () -> {});
     }
 
     @Override
@@ -120,25 +134,27 @@ final class OpenStream implements StreamChannel {
 
     @Override
     public CompletableFuture<Void> finish() {
-        return call(0, finishing, state::finish);
+        return call(0, false, finishing, state::finish);
     }
 
-    private <T> CompletableFuture<T> call(int size, Deque<LoopCall<T>> waiting, Runnable begin) {
+    private <T> CompletableFuture<T> call(int size, boolean direct, Deque<LoopCall<T>> waiting, Runnable begin) {
         return requests.submit(
                 reserved.used() + size <= RESERVED_BYTES ? limit : overflowLimit,
                 size,
-                new StreamCall<>(size, waiting, begin));
+                new StreamCall<>(size, direct, waiting, begin));
     }
 
     /** A call of the application, which waits among those of its kind. */
     private final class StreamCall<T> implements LoopCall.Task<T> {
 
         private final int size;
+        private final boolean direct;
         private final Deque<LoopCall<T>> waiting;
         private final Runnable begin;
 
-        StreamCall(int size, Deque<LoopCall<T>> waiting, Runnable begin) {
+        StreamCall(int size, boolean direct, Deque<LoopCall<T>> waiting, Runnable begin) {
             this.size = size;
+            this.direct = direct;
             this.waiting = waiting;
             this.begin = begin;
         }
@@ -148,6 +164,11 @@ final class OpenStream implements StreamChannel {
             begin.run();
             waiting.add(request);
             peerStreams.onChanged(OpenStream.this);
+        }
+
+        @Override
+        public boolean isDirect() {
+            return direct;
         }
 
         /** What was written stays in the stream, and takes memory. */

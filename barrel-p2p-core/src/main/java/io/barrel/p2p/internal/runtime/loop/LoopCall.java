@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call from another thread to the loop, with the future for its result. It finishes on the loop, or after the loop
- * has terminated. The future is completed off the loop, and its stages run in the handler context of the caller.
+ * has terminated. Unless the task {@linkplain Task#isDirect is direct}, the future is completed off the loop, and its
+ * stages run in the handler context of the caller.
  *
  * @param <T> the result
  */
@@ -53,6 +54,14 @@ public final class LoopCall<T> extends LoopTask {
         /** Whether cancelling the future ends the call. If not, it holds its permit until the task ends it. */
         default boolean isCancellable() {
             return !isDetached();
+        }
+
+        /**
+         * Whether the application never gets the future. It then completes on the loop, and so does not wait for a
+         * thread that the application's callbacks may occupy.
+         */
+        default boolean isDirect() {
+            return false;
         }
 
         /** The caller does not wait any more. On the loop. */
@@ -166,7 +175,9 @@ public final class LoopCall<T> extends LoopTask {
 
     /** Hands the completion to the waiting thread, or else runs it off the loop. */
     private void dispatch(Runnable completion) {
-        if (!future.tryHandOff(completion)) {
+        if (task.isDirect()) {
+            completion.run();
+        } else if (!future.tryHandOff(completion)) {
             complete(completion, 1);
         }
     }
