@@ -17,10 +17,13 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queues the application's broadcasts while a neighbour is congested. This is backpressure: a publisher that is
- * faster than the network is slowed by its futures and does not fill the links. On the loop, unless noted.
+ * faster than the network is slowed by its futures and does not fill the links.
+ *
+ * <p>Its state is confined to the loop. Other threads reach it through the {@link LoopCallQueue}, whose order it keeps.
  */
 public final class BroadcastQueue {
 
@@ -43,12 +46,13 @@ public final class BroadcastQueue {
     private final FailureReporter failures;
     private final MemoryBudget budget;
     private final InFlightLimit limit;
+    private final InFlightLimit drains = new InFlightLimit("waits for broadcasts", Integer.MAX_VALUE);
     private final Deque<PendingBroadcast> waiting = new ArrayDeque<>();
     private boolean retrying;
     private long lastUncongested = Long.MIN_VALUE;
-    private volatile CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
 
-    private record PendingBroadcast(NodeInput.Publish broadcast, LoopCall<Void> request, long since) {}
+    /** @param broadcast null if the request only waits for the broadcasts before it */
+    private record PendingBroadcast(NodeInput.@Nullable Publish broadcast, LoopCall<Void> request, long since) {}
 
     /**
      * Creates an instance with no broadcasts.
@@ -82,7 +86,13 @@ public final class BroadcastQueue {
 
     /** Completes when the broadcasts that are queued now have been published or have failed. Any thread. */
     public CompletableFuture<Void> whenDrained() {
-        return newest.exceptionally(reported -> null);
+        if (limit.inFlight() == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        LoopCall.Task<Void> wait = LoopCall.Task.of(
+                request -> enqueue(null, request), GossipException::new, () -> new GossipException(self + " stopped"));
+        // A stop fails the broadcasts too, and each of them reports that.
+        return requests.submit(drains, 0, wait).exceptionally(stopped -> null);
     }
 
     /**
@@ -91,11 +101,10 @@ public final class BroadcastQueue {
     public CompletableFuture<Void> add(NodeInput.Publish broadcast) {
         int size =
                 NodeMemory.MESSAGE_OVERHEAD_BYTES + broadcast.payload().remaining() + Bounds.bytes(broadcast.context());
-        CompletableFuture<Void> published = requests.submit(limit, size, new LoopCall.Task<>() {
+        return requests.submit(limit, size, new LoopCall.Task<>() {
             @Override
             public void begin(LoopCall<Void> request) {
-                waiting.add(new PendingBroadcast(broadcast, request, loop.now()));
-                drain();
+                enqueue(broadcast, request);
             }
 
             @Override
@@ -110,10 +119,11 @@ public final class BroadcastQueue {
                 return report(broadcast, new GossipException(self + " stopped: start it before it publishes"));
             }
         });
-        if (!published.isDone()) {
-            newest = published;
-        }
-        return published;
+    }
+
+    private void enqueue(NodeInput.@Nullable Publish broadcast, LoopCall<Void> request) {
+        waiting.add(new PendingBroadcast(broadcast, request, loop.now()));
+        drain();
     }
 
     private Exception report(NodeInput.Publish broadcast, Exception failure) {
@@ -123,8 +133,10 @@ public final class BroadcastQueue {
     private void drain() {
         for (int i = 0; i < MAX_BATCH && !waiting.isEmpty() && !mustWait(waiting.element()); i++) {
             PendingBroadcast next = waiting.remove();
-            if (!next.request().isDone()) {
-                publish(next);
+            if (next.broadcast() == null) {
+                next.request().complete(null);
+            } else if (!next.request().isDone()) {
+                publish(next.broadcast(), next.request());
             }
         }
         if (!waiting.isEmpty() && !retrying) {
@@ -134,15 +146,15 @@ public final class BroadcastQueue {
     }
 
     /** If a defect makes a broadcast fail, those after it are still published. */
-    private void publish(PendingBroadcast next) {
+    private void publish(NodeInput.Publish broadcast, LoopCall<Void> request) {
         try {
-            publish.accept(next.broadcast());
-            next.request().complete(null);
+            publish.accept(broadcast);
+            request.complete(null);
         } catch (Error e) {
-            next.request().fail(e);
+            request.fail(e);
             throw e;
         } catch (RuntimeException e) {
-            next.request().fail(report(next.broadcast(), e));
+            request.fail(report(broadcast, e));
         }
     }
 
@@ -151,7 +163,7 @@ public final class BroadcastQueue {
             lastUncongested = loop.now();
             return false;
         }
-        return loop.now() - Math.max(pending.since(), lastUncongested) < MAX_WAIT_MILLIS;
+        return pending.broadcast() != null && loop.now() - Math.max(pending.since(), lastUncongested) < MAX_WAIT_MILLIS;
     }
 
     private void retry() {

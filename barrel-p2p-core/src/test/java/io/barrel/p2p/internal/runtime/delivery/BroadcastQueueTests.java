@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.GossipException;
@@ -60,6 +61,17 @@ class BroadcastQueueTests {
         private final Deque<Runnable> timers = new ArrayDeque<>();
         private long now;
         private boolean ended;
+
+        /** Runs once, when a call has been queued and its caller has not returned yet. */
+        private Runnable afterQueueing = () -> {};
+
+        @Override
+        public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+            Runnable once = afterQueueing;
+            afterQueueing = () -> {};
+            once.run();
+            return future;
+        }
 
         @Override
         public boolean inLoop() {
@@ -187,6 +199,43 @@ class BroadcastQueueTests {
     }
 
     @Test
+    void leaveWaitsForABroadcastWhosePublisherOvertookAnother() {
+        loop.afterQueueing = () -> assertThat(CompletableFuture.supplyAsync(() -> publish("two", 1)))
+                .succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(publish("congests", 1)).isNotDone();
+        CompletableFuture<Void> left = publications.whenDrained().thenRun(() -> published.add("leave"));
+        run(0);
+        congested = false;
+        run(5);
+
+        assertThat(left).isCompleted();
+        assertThat(published).containsExactly("congests", "two", "leave");
+    }
+
+    @Test
+    void leaveWaitsForEarlierBroadcastsIfTheLastIsCancelled() {
+        congested = true;
+        assertThat(publish("one", 1)).isNotDone();
+        publish("two", 1).cancel(true);
+        CompletableFuture<Void> left = publications.whenDrained().thenRun(() -> published.add("leave"));
+        run(0);
+        congested = false;
+        run(5);
+
+        assertThat(left).isCompleted();
+        assertThat(published).containsExactly("one", "leave");
+    }
+
+    @Test
+    void leaveDoesNotWaitForCongestionAfterTheLastBroadcast() {
+        assertThat(publish("congests", 1)).isNotDone();
+        CompletableFuture<Void> drained = publications.whenDrained();
+        run(0);
+
+        assertThat(drained).isCompleted();
+    }
+
+    @Test
     void tinyBroadcastsCountWithTheirOverhead() {
         congested = true;
         for (int i = 0; i < (17 << 20) / 513; i++) {
@@ -217,12 +266,14 @@ class BroadcastQueueTests {
     void queuedBroadcastsFailWhenTheNodeStops() {
         congested = true;
         CompletableFuture<Void> waiting = publish("one", 1);
+        CompletableFuture<Void> drained = publications.whenDrained();
         run(0);
         requests.close();
         CompletableFuture<Void> late = publish("two", 1);
         threads.runAll();
 
         assertThat(waiting).isCompletedExceptionally();
+        assertThat(drained).isCompleted();
         assertThat(late).isCompletedExceptionally();
         run(5);
         assertThat(published).isEmpty();
