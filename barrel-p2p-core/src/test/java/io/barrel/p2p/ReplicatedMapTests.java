@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.assertj.core.util.Throwables;
@@ -101,6 +104,42 @@ class ReplicatedMapTests extends LocalNodesTest {
         node.start();
         done(flags(node).put("a", "1"));
         await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("a", "1")));
+    }
+
+    @Test
+    @Tag("long")
+    void listenerThatOutlastsTheStopGetsNoRemovalOfAKeyThatExists() throws InterruptedException {
+        LocalNode node = start("a");
+        BlockingQueue<Thread> reading = new LinkedBlockingQueue<>();
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        MapFormat<String> slowKeys = new MapFormat<>() {
+            @Override
+            public ByteBuffer write(String key) throws Exception {
+                return MapFormat.TEXT.write(key);
+            }
+
+            @Override
+            public String read(ByteBuffer bytes) throws Exception {
+                if (Thread.currentThread().getName().endsWith("-maps")) {
+                    reading.add(Thread.currentThread());
+                    stopped.join();
+                }
+                return MapFormat.TEXT.read(bytes);
+            }
+        };
+        ReplicatedMap<String, String> map = node.p2p.maps().map("flags", slowKeys, MapFormat.TEXT);
+        done(map.put("beta", "on"));
+        received.put("beta", "earlier");
+        map.listen(new RecordingListener());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !reading.isEmpty());
+
+        node.p2p.stop();
+        stopped.complete(null);
+        reading.element().join(AWAIT_TIMEOUT.toMillis());
+        assertThat(received).containsEntry("beta", "earlier");
+
+        node.start();
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "on")));
     }
 
     @Test

@@ -4,7 +4,9 @@ import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.map.MapListener;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +19,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Dispatches changes to one map listener, and holds the changed keys that are still pending. The listener is called
- * for one key at a time, with the value that the key has at that time. Any thread.
+ * for one key at a time, with the value that the key has at that time.
+ *
+ * <p>The loop and the threads that listen, start or stop add keys to a concurrent queue. A thread of {@code -maps}
+ * takes them, and the atomic {@code task} admits only one such thread at a time.
  */
 final class MapListenerDispatcher<K, V> {
 
@@ -45,6 +50,9 @@ final class MapListenerDispatcher<K, V> {
     private final AtomicReference<Task> task = new AtomicReference<>(Task.NONE);
     private volatile boolean closed;
     private volatile boolean suspended;
+
+    /** How often the node has stopped. Written by the thread that stops it. */
+    private volatile int stops;
 
     /**
      * Creates a dispatcher without changes.
@@ -105,7 +113,9 @@ final class MapListenerDispatcher<K, V> {
 
     /** The node stops: no further call begins until {@link #restart}. */
     void suspend() {
+        int before = stops;
         suspended = true;
+        stops = before + 1;
         int left = pendingKeys.size();
         if (left > 0) {
             log.atWarn()
@@ -118,6 +128,16 @@ final class MapListenerDispatcher<K, V> {
         }
     }
 
+    /** Removes and returns the keys for which the listener has not been called. */
+    List<ByteString> takePending() {
+        List<ByteString> keys = new ArrayList<>();
+        for (ByteString key = queue.poll(); key != null; key = queue.poll()) {
+            pendingKeys.remove(key);
+            keys.add(key);
+        }
+        return keys;
+    }
+
     void close() {
         closed = true;
         pendingKeys.clear();
@@ -127,7 +147,8 @@ final class MapListenerDispatcher<K, V> {
     private void scheduleDrain() {
         if (!closed && !suspended && !queue.isEmpty() && task.compareAndSet(Task.NONE, Task.QUEUED)) {
             if (!Tasks.executeOrDrop(executor, this::run)) {
-                task.set(Task.NONE);
+                // After a restart, another task may be running by now.
+                task.compareAndSet(Task.QUEUED, Task.NONE);
                 if (map.isRunning()) {
                     // Otherwise it begins again with the next start.
                     retryExecutor.execute(this::scheduleDrain);
@@ -145,13 +166,14 @@ final class MapListenerDispatcher<K, V> {
             for (int left = pendingKeys.size(); left > 0; left--) {
                 // An interrupt was meant for the call before. Cleared first: a stop suspends, then interrupts.
                 Thread.interrupted();
+                int stopsBefore = stops;
                 ByteString key = closed || suspended ? null : queue.poll();
                 if (key == null) {
                     return;
                 }
                 // Removed before it is read: a later change is notified again.
                 pendingKeys.remove(key);
-                notifyOf(key);
+                notifyOf(key, stopsBefore);
             }
         } finally {
             task.set(Task.NONE);
@@ -160,12 +182,12 @@ final class MapListenerDispatcher<K, V> {
     }
 
     /** The formats of keys and values are application code, as the listener is. */
-    private void notifyOf(ByteString bytes) {
+    private void notifyOf(ByteString bytes, int stopsBefore) {
         try {
             if (only == null) {
-                map.readKey(bytes).ifPresent(key -> call(key, map.keys().stored(bytes)));
+                map.readKey(bytes).ifPresent(key -> call(bytes, key, map.keys().stored(bytes), stopsBefore));
             } else if (map.keys().isFormOf(only.serialized(), bytes)) {
-                call(only.given(), only.serialized());
+                call(bytes, only.given(), only.serialized(), stopsBefore);
             }
         } catch (RuntimeException | LinkageError e) {
             log.atError()
@@ -175,9 +197,12 @@ final class MapListenerDispatcher<K, V> {
         }
     }
 
-    private void call(K key, MapKeys.SerializedKey serialized) {
+    private void call(ByteString bytes, K key, MapKeys.SerializedKey serialized, int stopsBefore) {
         V value = map.read(serialized).orElse(null);
-        if (value == null) {
+        if (stops != stopsBefore) {
+            // A node that has stopped has no values, so the key waits for the next start.
+            enqueue(bytes);
+        } else if (value == null) {
             listener.removed(key);
         } else {
             listener.changed(key, value);

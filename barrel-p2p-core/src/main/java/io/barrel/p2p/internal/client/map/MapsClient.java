@@ -25,7 +25,9 @@ import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +36,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ReplicatedMaps}, across restarts of the node. Any thread. */
+/**
+ * Implements {@link ReplicatedMaps}, across restarts of the node.
+ *
+ * <p>Any thread may call it. Its parts guard their own state, and only the thread that starts the node writes {@code
+ * latest}.
+ */
 public final class MapsClient implements ReplicatedMaps, Capability {
 
     /** After so long, a listener for which there was no thread is retried. */
@@ -203,10 +210,19 @@ public final class MapsClient implements ReplicatedMaps, Capability {
             MapsView now = view(node);
             MapsView before = latest;
             latest = now;
-            listeners.all().forEach(listening -> listening.restart(now.keys(listening.map())));
+            Map<MapListenerDispatcher<?, ?>, List<ByteString>> waiting = new LinkedHashMap<>();
+            for (MapListenerDispatcher<?, ?> listening : listeners.all()) {
+                waiting.put(listening, before == null ? List.of() : listening.takePending());
+                listening.restart(now.keys(listening.map()));
+            }
             if (before != null) {
-                // The node has read its disk by then. If it stops before, nothing is known to be removed.
-                node.awaitOnDisk(MapsReplica.NAME).thenRun(() -> notifyOfRemoved(before, now));
+                // The node has read its disk by then, and until then each key seems to be removed.
+                node.awaitOnDisk(MapsReplica.NAME).whenComplete((stored, failure) -> {
+                    waiting.forEach(MapListenerDispatcher::notifyOf);
+                    if (failure == null) {
+                        notifyOfRemoved(before, now);
+                    }
+                });
             }
         });
     }

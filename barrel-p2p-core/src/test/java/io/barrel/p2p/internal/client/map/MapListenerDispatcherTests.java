@@ -1,23 +1,34 @@
 package io.barrel.p2p.internal.client.map;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.MapNotice;
+import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapListener;
 import io.barrel.p2p.map.MapOptions;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,7 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** When a listener to a map is called. The node has stopped, so all keys have no value. */
+/** When a listener to a map is called. No key has a value. */
 class MapListenerDispatcherTests {
 
     private static final List<ByteString> KEYS = List.of(ByteString.copyFromUtf8("a"));
@@ -36,6 +47,7 @@ class MapListenerDispatcherTests {
     private final AtomicInteger calls = new AtomicInteger();
     private final List<String> notified = new ArrayList<>();
     private Runnable during = () -> {};
+    private Runnable restartAndCall = () -> {};
     private Optional<StateGateway> node = Optional.empty();
     private boolean refusing;
 
@@ -52,14 +64,17 @@ class MapListenerDispatcherTests {
         }
     }
 
-    private MapListenerDispatcher<String, String> listening(Executor executor) {
-        MapsClient maps = new MapsClient(
+    private MapsClient maps(Executor executor) {
+        return new MapsClient(
                 () -> node,
                 executor,
                 new NotRunning(LoggerFactory.getLogger(getClass()), Optional::empty),
                 new FailureReporter(new Problems(() -> 0)));
+    }
+
+    private MapListenerDispatcher<String, String> listening(Executor executor) {
         return new MapListenerDispatcher<>(
-                new MapClient<>(maps, "m", MapFormat.TEXT, MapFormat.TEXT, MapOptions.DEFAULT),
+                new MapClient<>(maps(executor), "m", MapFormat.TEXT, MapFormat.TEXT, MapOptions.DEFAULT),
                 null,
                 new Counting(),
                 executor,
@@ -105,6 +120,37 @@ class MapListenerDispatcherTests {
     }
 
     @Test
+    void taskThatIsRefusedAfterARestartDoesNotStartASecondCall() {
+        MapListenerDispatcher<String, String> listening = listening(task -> {
+            if (!refusing) {
+                tasks.add(task);
+                return;
+            }
+            refusing = false;
+            restartAndCall.run();
+            throw new RejectedExecutionException("of the stopped node");
+        });
+        CompletableFuture<Void> called = new CompletableFuture<>();
+        CompletableFuture<Void> returns = new CompletableFuture<>();
+        during = () -> {
+            called.complete(null);
+            returns.join();
+        };
+        restartAndCall = () -> {
+            listening.restart(KEYS);
+            new Thread(tasks.remove()).start();
+            assertThat(called).succeedsWithin(AWAIT_TIMEOUT);
+        };
+        refusing = true;
+        listening.notifyOf(KEYS);
+
+        listening.notifyOf(KEYS);
+        List<Runnable> beside = List.copyOf(tasks);
+        returns.complete(null);
+        assertThat(beside).isEmpty();
+    }
+
+    @Test
     void listenerIsCalledLaterIfThereAreTooManyTasks() {
         node = Optional.of(new Running());
         refusing = true;
@@ -129,6 +175,27 @@ class MapListenerDispatcherTests {
         assertThat(calls).hasValue(1);
     }
 
+    @Test
+    void keysThatWaitedAtTheStopAreNotifiedWhenTheNextStartHasReadItsDisk() {
+        MapsClient maps = maps(tasks::add);
+        node = Optional.of(new Running());
+        maps.onStarted();
+        maps.map("m", MapFormat.TEXT, MapFormat.TEXT, MapOptions.DEFAULT).listen(new Counting());
+        maps.onNotice(new MapNotice(Map.of("m", Set.copyOf(KEYS))));
+        maps.onGraceExpired();
+        tasks.clear();
+
+        Running restarted = new Running();
+        node = Optional.of(restarted);
+        maps.onStarted();
+        tasks.forEach(Runnable::run);
+        assertThat(notified).as("removals before the disk is read").isEmpty();
+
+        restarted.restored.complete(null);
+        tasks.remove().run();
+        assertThat(notified).containsExactly("a");
+    }
+
     private void execute(Runnable task) {
         if (refusing) {
             throw new RejectedExecutionException("of the test");
@@ -136,8 +203,19 @@ class MapListenerDispatcherTests {
         task.run();
     }
 
-    /** A node whose maps are not read. */
+    /** A node without entries. */
     private static final class Running implements StateGateway {
+
+        private final CompletableFuture<Void> restored = new CompletableFuture<>();
+        private final StatePorts ports =
+                StandaloneReplica.statePorts(NodeId.of("a@test"), 1, () -> 0, member -> null, new Random(1));
+        private final MapsReplica replica = new MapsReplica(
+                ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));
+
+        @Override
+        public CompletableFuture<Void> awaitOnDisk(String stateName) {
+            return restored;
+        }
 
         @Override
         public CompletableFuture<CommandResult> submit(StateCommand command) {
@@ -146,7 +224,7 @@ class MapListenerDispatcherTests {
 
         @Override
         public <P extends ReplicatedState> P state(String name, Class<P> type) {
-            throw new UnsupportedOperationException();
+            return type.cast(replica);
         }
     }
 }
