@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.cache;
 
 import io.barrel.p2p.internal.base.concurrent.Futures;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,12 +17,13 @@ import org.springframework.cache.Cache.ValueWrapper;
 /**
  * Loads each value of a cache once, even if several callers want it at the same time. Unlike Caffeine's own loads,
  * these do not block evictions: a caller that reads after an eviction does not get a value whose load began before it.
- * Any thread.
+ *
+ * <p>Any thread may call it. The loads are in a concurrent map, and one lock for all caches guards who waits for which.
  */
 final class InFlightLoads {
 
-    /** The load that each blocked thread waits for, in any cache. */
-    private static final Map<Thread, Load> awaited = new ConcurrentHashMap<>();
+    /** The load that each blocked thread waits for, in any cache. Guarded by itself. */
+    private static final Map<Thread, Load> awaited = new HashMap<>();
 
     private final SharedCache cache;
     private final ConcurrentMap<Object, Load> inFlight = new ConcurrentHashMap<>();
@@ -66,7 +68,7 @@ final class InFlightLoads {
         ValueWrapper value = null;
         try {
             // Another load may have ended just before this one began.
-            value = cache.store().peek(key);
+            value = cache.peek(key);
             if (value == null) {
                 value = loader.get();
                 cache.putLoaded(key, value.get(), newLoad.since());
@@ -79,27 +81,36 @@ final class InFlightLoads {
     }
 
     private @Nullable ValueWrapper await(Load other) {
-        awaited.put(Thread.currentThread(), other);
-        try {
+        synchronized (awaited) {
             checkNoCycle(other);
+            awaited.put(Thread.currentThread(), other);
+        }
+        try {
             return other.value().join();
         } catch (CompletionException e) {
             return null;
         } finally {
-            awaited.remove(Thread.currentThread());
+            synchronized (awaited) {
+                awaited.remove(Thread.currentThread());
+            }
         }
     }
 
-    /** Fails instead of a deadlock: if a load is that of this thread, or waits for one, directly or through others. */
+    /**
+     * Fails instead of a deadlock: if a load is that of this thread, or waits for one, directly or through others. No
+     * thread begins to wait meanwhile, so what the caller of an unfinished load waits for, it needs for that load.
+     */
     private void checkNoCycle(Load first) {
         Set<Thread> seen = new HashSet<>();
-        for (Load load = first; load != null && !load.value().isDone(); ) {
-            Thread caller = load.caller().get();
-            if (caller == Thread.currentThread()) {
-                throw new IllegalStateException(
-                        "The loader of a key of the cache " + cache.name() + " needs that same key");
+        synchronized (awaited) {
+            for (Load load = first; load != null && !load.value().isDone(); ) {
+                Thread caller = load.caller().get();
+                if (caller == Thread.currentThread()) {
+                    throw new IllegalStateException(
+                            "The loader of a key of the cache " + cache.name() + " needs that same key");
+                }
+                load = caller != null && seen.add(caller) ? awaited.get(caller) : null;
             }
-            load = caller != null && seen.add(caller) ? awaited.get(caller) : null;
         }
     }
 

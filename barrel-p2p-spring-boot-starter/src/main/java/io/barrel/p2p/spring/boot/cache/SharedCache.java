@@ -4,6 +4,7 @@ import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.spring.boot.cache.HashedKey.Schema;
 import io.barrel.p2p.spring.boot.cache.RecentEvictions.Change;
+import io.barrel.p2p.spring.boot.cache.WritesInProgress.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,10 @@ import org.springframework.cache.support.NoOpCache;
 /**
  * One cache on this node, and its exchange of evictions with other nodes. A value that was read before a change of its
  * key does not survive it: a change is recorded before the key is removed, and the record is checked after a value was
- * added. Any thread.
+ * added. Until then, {@link WritesInProgress} hides the value from readers.
+ *
+ * <p>Any thread may call it, and its parts guard their own state. Its monitor only orders the calls of {@link
+ * #onEviction}.
  */
 final class SharedCache {
 
@@ -28,6 +32,7 @@ final class SharedCache {
     private final CacheWarnings warnings;
     private final RecentEvictions recent = new RecentEvictions();
     private final KnownKeys known = new KnownKeys(key -> store().contains(key));
+    private final WritesInProgress writes = new WritesInProgress();
     private final RecentPuts puts = new RecentPuts();
     private final ProvisionalKeys provisional = new ProvisionalKeys(this::evictLocally);
 
@@ -79,9 +84,24 @@ final class SharedCache {
         return readStore().cache();
     }
 
+    /** Removes a key if a change has overtaken a write of it that is still in progress, and returns whether it did. */
+    boolean evictIfOvertaken(Object key) {
+        boolean overtaken = writes.isOvertaken(key);
+        if (overtaken) {
+            evictLocally(key);
+        }
+        return overtaken;
+    }
+
+    /** As {@link CacheStore#peek}. */
+    @Nullable
+    ValueWrapper peek(Object key) {
+        return evictIfOvertaken(key) ? null : store.peek(key);
+    }
+
     @Nullable
     ValueWrapper getIfPresent(Object key) {
-        ValueWrapper value = readStore().getIfPresent(key);
+        ValueWrapper value = evictIfOvertaken(key) ? null : readStore().getIfPresent(key);
         if (value != null && !used) {
             used = true;
             warnings.isBypassed(name);
@@ -113,9 +133,14 @@ final class SharedCache {
     /** Adds a value that was loaded, unless its key has changed since. */
     void putLoaded(Object key, @Nullable Object value, long since) {
         HashedKey hashed = hash(key);
-        if (!recent.isChanged(hashed, null, since)) {
-            writeStore().put(key, value);
-            confirm(hashed, value, null, since);
+        Write write = writes.begin(key, () -> recent.isChanged(hashed, null, since));
+        try {
+            if (!recent.isChanged(hashed, null, since)) {
+                writeStore().put(key, value);
+                confirm(hashed, value, null, since);
+            }
+        } finally {
+            writes.end(write);
         }
     }
 
@@ -158,18 +183,28 @@ final class SharedCache {
         long lastPut = blind ? puts.timeOf(key, put.value()) : RecentPuts.UNKNOWN;
         boolean followsOwnChange = puts.recordChange();
         Change change = recent.addLocal(key, value, followsOwnChange ? put.since() : Math.min(put.since(), lastPut));
+        writes.onChange();
         if (change.conflict()) {
             puts.recordDropped(key, put.value());
             evictLocally(put.key());
             publish(key, null);
             return change;
         }
-        write.run();
-        publish(key, value);
-        // After publishing: a conditional eviction supersedes an earlier one of this node, which may be of a later
-        // change.
-        if (!confirm(key, put.value(), value, change.time()) && value != null) {
-            publish(key, null);
+        Write writing = writes.begin(put.key(), () -> recent.isChanged(key, value, change.time()));
+        try {
+            if (recent.isChanged(key, value, change.time())) {
+                evictLocally(put.key());
+            } else {
+                write.run();
+            }
+            publish(key, value);
+            // After publishing: a conditional eviction supersedes an earlier one of this node, which may be of a later
+            // change.
+            if (!confirm(key, put.value(), value, change.time()) && value != null) {
+                publish(key, null);
+            }
+        } finally {
+            writes.end(writing);
         }
         long oldest = Math.max(CacheClock.unknownStart(), lastPut == RecentPuts.UNKNOWN ? Long.MIN_VALUE : lastPut);
         if (blind && recent.isChangedRemotely(key, value, oldest)) {
@@ -209,6 +244,7 @@ final class SharedCache {
         HashedKey hashed = hash(key);
         puts.recordChange();
         Change change = recent.addLocal(hashed, null, Long.MAX_VALUE);
+        writes.onChange();
         KeyHash hash = hashed.hash();
         if (hash != null && hashed.exact()) {
             known.remove(hash).stream().filter(other -> !other.equals(key)).forEach(this::evictLocally);
@@ -238,6 +274,7 @@ final class SharedCache {
     }
 
     private void clearLocally() {
+        writes.onChange();
         known.clear();
         store.cache().invalidate();
     }
@@ -254,11 +291,11 @@ final class SharedCache {
     }
 
     /**
-     * Applies an eviction of another node.
+     * Applies an eviction of another node. One call runs at a time, because a key is not known while it is compared.
      *
      * @param hash null for all keys
      */
-    void onEviction(@Nullable KeyHash hash, @Nullable KeyHash unless) {
+    synchronized void onEviction(@Nullable KeyHash hash, @Nullable KeyHash unless) {
         recent.addRemote(hash, unless);
         if (hash == null) {
             clearLocally();
@@ -275,6 +312,7 @@ final class SharedCache {
                 clearLocally();
             }
         }
+        writes.onChange();
         for (Object key : known.remove(hash)) {
             ValueWrapper held = unless == null ? null : store.peek(key);
             if (held != null && Objects.equals(unless, ValueHashes.of(key, held.get()))) {

@@ -7,7 +7,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache.ValueWrapper;
 
-/** A cache as the current thread sees it: shared, with the pending changes of the thread's transaction. Any thread. */
+/**
+ * A cache as the current thread sees it: shared, with the pending changes of the thread's transaction.
+ *
+ * <p>Any thread may call it. Its parts guard their own state, and pending changes are confined to their transaction.
+ */
 final class TransactionalCache {
 
     private final SharedCache shared;
@@ -82,6 +86,7 @@ final class TransactionalCache {
             }
             shared.evictLocally(key);
         }
+        shared.evictIfOvertaken(key);
         CacheStore store = shared.readStore();
         long since = now();
         ValueWrapper before = store.peek(key);
@@ -98,12 +103,14 @@ final class TransactionalCache {
     }
 
     ValueWrapper get(Object key, Supplier<ValueWrapper> loader) {
+        // The load looks into the store again. An eviction of what it finds there must count as later than its start.
+        long beforeMiss = now();
         ValueWrapper value = getIfPresent(key);
         if (value != null) {
             return value;
         }
         if (!isPrivate(key)) {
-            return loads.load(key, startOfRead(), loader);
+            return loads.load(key, Math.min(beforeMiss, startOfRead()), loader);
         }
         long since = now();
         value = loader.get();
