@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * <p>Promised: timestamps of one clock are unique and strictly increasing, over all threads. Not promised: that a
  * greater timestamp of another node was made later, unless one was observed before the other was made.
  *
- * <p>Thread-safe; no locks.
+ * <p>Any thread may call it, and the latest timestamp is atomic. Only the loop changes what is trusted.
  */
 public final class HybridClock {
 

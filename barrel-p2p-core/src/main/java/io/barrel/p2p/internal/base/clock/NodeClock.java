@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
  * or none answers. So a clock that is set wrong under a running node is harmless.
  *
  * <p>For each input the loop calls {@link #advance}, adds the reading that the input may carry, and calls
- * {@link #decide}. Times are in milliseconds. On the loop, unless noted.
+ * {@link #decide}. Times are in milliseconds. Only the loop writes it, and other threads read its volatile fields
+ * where a method says so.
  */
 public final class NodeClock {
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects that the loop of a node did not run, because of a stop signal, a long garbage collection or a suspended
  * machine. The monotonic clock may stand still during a suspension, so a jump of the {@linkplain NodeClock node's time}
- * is a pause too. Times are in milliseconds. On the loop, unless noted.
+ * is a pause too. Times are in milliseconds. Only the loop writes it, and other threads read its volatile fields
+ * where a method says so.
  */
 public final class PauseDetector {
 

@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches the evictions of other nodes to the local caches, on the thread for caches. None is lost. Any thread. */
+/**
+ * Dispatches the evictions of other nodes to the local caches, on the thread for caches. None is lost.
+ *
+ * <p>Any thread may add evictions, and {@code -caches} delivers them. Its monitor guards those that wait, and is not
+ * held while a cache is called.
+ */
 final class EvictionDispatcher {
 
     /** If more evictions than this wait, all caches are emptied instead. */

@@ -43,7 +43,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Implements {@link Evictions} and {@link EvictionBus}, across restarts of the node. Any thread. */
+/**
+ * Implements {@link Evictions} and {@link EvictionBus}, across restarts of the node.
+ *
+ * <p>Any thread may call it. A concurrent set holds the caches with unsent evictions, and an atomic flag admits one
+ * retry at a time.
+ */
 public final class EvictionsClient implements Evictions, EvictionBus, Capability {
 
     /** The address at which a node that has left requests others to forward an eviction. */

@@ -6,7 +6,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The options of each map as far as this node knows them, for imports: they are not replicated. Any thread. */
+/**
+ * The options of each map as far as this node knows them, for imports: they are not replicated.
+ *
+ * <p>Any thread may call it, and the options are in concurrent maps.
+ */
 public final class KnownMapOptions {
 
     private static final int MAX_MAPS = 10_000;

@@ -10,7 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of all maps, indexed so that a change reaches only those that it may concern. Any thread. */
+/**
+ * The listeners of all maps, indexed so that a change reaches only those that it may concern.
+ *
+ * <p>Any thread may add or remove a listener, under its monitor. The loop reads the concurrent indexes without a lock.
+ */
 final class MapListeners {
 
     private final Set<MapListenerDispatcher<?, ?>> all = new LinkedHashSet<>();

@@ -9,7 +9,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** The meters of maps, in any number of registries. Any thread. */
+/**
+ * The meters of maps, in any number of registries.
+ *
+ * <p>Any thread may call it, and the counters are in a copy-on-write list.
+ */
 final class MapMeters {
 
     private static final String PREFIX = "barrel.p2p.map.";

@@ -12,7 +12,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the maps with keys or values that this node has failed to deserialize, while they have them. Any thread. */
+/**
+ * Reports the maps with keys or values that this node has failed to deserialize, while they have them.
+ *
+ * <p>Any thread that reads a map may add to its concurrent map, which the checks for problems prune.
+ */
 final class UnreadableEntries {
 
     private static final int MAX_MAPS = 100;

@@ -27,7 +27,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the streams that other nodes open to the handlers of this one. Kept over restarts of the node. Any thread. */
+/**
+ * Passes the streams that other nodes open to the handlers of this one. Kept over restarts of the node.
+ *
+ * <p>Any thread may add a handler to its concurrent map. Requests arrive as messages, and handlers run on {@code
+ * -streams}.
+ */
 public final class StreamAcceptor implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.stream.StreamAcceptor");

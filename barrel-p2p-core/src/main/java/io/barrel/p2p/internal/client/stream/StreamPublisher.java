@@ -14,7 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Passes what arrives on a stream to one subscriber. Any thread. */
+/**
+ * Passes what arrives on a stream to one subscriber.
+ *
+ * <p>Any thread may call it. An atomic counter admits one signalling thread at a time, which owns the buffers.
+ */
 final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
 
     private final StreamChannel channel;

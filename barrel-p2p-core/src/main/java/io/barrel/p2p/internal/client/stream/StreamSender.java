@@ -9,7 +9,11 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what a publisher has to a stream, one buffer after the other. For one publisher. */
+/**
+ * Writes what a publisher has to a stream, one buffer after the other. For one publisher.
+ *
+ * <p>The publisher signals serially, and the threads that complete writes request more. They share two volatile fields.
+ */
 final class StreamSender implements Flow.Subscriber<ByteBuffer> {
 
     private final StreamChannel channel;

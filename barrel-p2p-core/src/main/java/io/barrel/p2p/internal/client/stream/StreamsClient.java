@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The streams of a node that may be started and stopped. A stream is opened with a message, which also links the nodes
- * if they are not linked; its bytes do not travel as messages. Any thread.
+ * if they are not linked; its bytes do not travel as messages. Any thread may call it, and its only state is an
+ * atomic counter.
  */
 public final class StreamsClient implements Streams {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 
 /**
  * A pool of buffers for streams. Blocks of the size of a full frame are reused, because new memory must be cleared and
- * is not in the processor's cache. Any thread.
+ * is not in the processor's cache. Any thread may call it, and a concurrent queue holds the free blocks.
  */
 final class BlockPool {
 

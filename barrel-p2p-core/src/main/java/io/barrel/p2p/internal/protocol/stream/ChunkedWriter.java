@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Splits long writes into chunks, so that little is copied at once. If the application continues before a write is
- * complete, its rest is written first, so that all bytes are sent in order. Any thread.
+ * complete, its rest is written first, so that all bytes are sent in order. Any thread may call it, and its monitor
+ * guards the last write.
  */
 public final class ChunkedWriter {
 

@@ -11,6 +11,8 @@ import java.util.List;
  * The receive side of a stream: the bytes that have arrived and are unread, and flow control. The peer may send one
  * window beyond what the application has read, but at most the credit beyond what has arrived. The window grows when
  * it was the limit and the application reads everything.
+ *
+ * <p>Its state is confined to the loop. Any thread may read the volatile count of bytes.
  */
 final class StreamReceiveBuffer {
 

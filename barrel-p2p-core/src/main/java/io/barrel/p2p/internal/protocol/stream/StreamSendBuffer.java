@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The send side of a stream: the bytes that the application wrote and the peer has not acknowledged. Its capacity
  * grows while everything is in flight and the application could write more.
+ *
+ * <p>Its state is confined to the loop. Any thread may read the volatile counts of bytes.
  */
 final class StreamSendBuffer {
 

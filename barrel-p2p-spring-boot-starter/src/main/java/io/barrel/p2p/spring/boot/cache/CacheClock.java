@@ -3,7 +3,11 @@ package io.barrel.p2p.spring.boot.cache;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The monotonic clock of all caches. One for the JVM, because a transaction does not know which caches it will use. */
+/**
+ * The monotonic clock of all caches. One for the JVM, because a transaction does not know which caches it will use.
+ *
+ * <p>Any thread may read it. Its origin is atomic.
+ */
 final class CacheClock {
 
     /** How old a value is assumed to be at most, where that is not known. */

@@ -33,7 +33,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Hashes keys of caches so that equal keys have the same hash on all nodes. Different keys may have the same hash too,
  * such as {@code 1} and {@code "1"}: then both are evicted together. A part of a key whose {@code equals} is not known
- * contributes nothing, not even its class, because a proxy or a subclass may be equal to it. Any thread.
+ * contributes nothing, not even its class, because a proxy or a subclass may be equal to it. Any thread may call
+ * it, and a concurrent map holds what it has learned about classes.
  */
 final class CacheKeys {
 

@@ -11,7 +11,11 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The settings of individual caches. Warns of those that have no effect. Any thread. */
+/**
+ * The settings of individual caches. Warns of those that have no effect.
+ *
+ * <p>Any thread may call it. A volatile flag records that a cache manager has applied the settings.
+ */
 final class CacheSettings implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
 
     private final NamedOptions<Settings> options;

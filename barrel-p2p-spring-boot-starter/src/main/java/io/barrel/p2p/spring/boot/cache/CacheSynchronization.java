@@ -5,7 +5,11 @@ import java.util.function.LongSupplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Binds a {@link CacheTransaction} to a transaction of Spring. */
+/**
+ * Binds a {@link CacheTransaction} to a transaction of Spring.
+ *
+ * <p>The transaction's thread uses it. Another thread may complete it, which a volatile flag shows.
+ */
 final class CacheSynchronization implements TransactionSynchronization {
 
     private static final Object KEY = CacheSynchronization.class;

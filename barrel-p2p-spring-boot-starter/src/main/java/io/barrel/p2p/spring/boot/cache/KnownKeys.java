@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a cache by their hashes, because other nodes send hashes. Many keys may have the same hash. Keys that the
- * cache has dropped are pruned whenever their number has doubled. Any thread.
+ * cache has dropped are pruned whenever their number has doubled. Any thread may call it: the keys are in a
+ * concurrent map, and its monitor admits one pruning at a time.
  */
 final class KnownKeys {
 

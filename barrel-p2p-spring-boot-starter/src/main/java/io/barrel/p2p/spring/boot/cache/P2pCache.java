@@ -13,7 +13,7 @@ import org.springframework.cache.support.SimpleValueWrapper;
  * A cache for one caller of {@code getCache}, which infers what a {@link #put} means. Spring calls {@code getCache} for
  * each call of an annotated method. So a put for an annotation is of {@code @Cacheable} if this object has missed that
  * key and done nothing else, and of {@code @CachePut} if it has done nothing. Any other put may be a load or a change.
- * Any thread.
+ * Any thread may call it, and its only state is one atomic reference.
  */
 final class P2pCache implements CacheHandle {
 

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * The bus of one cache manager over an application's own implementation of {@link Evictions}. All evictions are
- * unconditional, and only those of caches in use arrive. Any thread.
+ * unconditional, and only those of caches in use arrive. Any thread may call it, and the subscriptions are in a
+ * concurrent map.
  */
 final class PlainEvictionBus implements EvictionBus {
 

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keys whose values may be outdated, although they were just put. They stay for {@link #TIME_TO_LIVE}, so that a caller
- * can read what it has put. Needs no timer: each lookup evicts expired keys. Any thread.
+ * can read what it has put. Needs no timer: each lookup evicts expired keys. Any thread may call it, and its
+ * monitor guards the keys.
  */
 final class ProvisionalKeys {
 

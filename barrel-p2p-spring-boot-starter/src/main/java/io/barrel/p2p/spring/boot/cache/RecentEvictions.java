@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * When the keys of a cache last changed, on this node and on others. That shows whether a value may be outdated,
  * because its key changed after the value was read. Only the latest {@value #MAX_KEYS} keys of each origin are known;
- * for an earlier time, all keys count as changed. Any thread.
+ * for an earlier time, all keys count as changed. Any thread may call it, and its monitor guards the tables.
  *
  * <p>Times are those of {@link CacheClock}. That of a change is later than any time taken before it.
  */

@@ -3,7 +3,11 @@ package io.barrel.p2p.spring.boot.cache;
 import io.barrel.p2p.internal.base.memory.BoundedMap;
 import org.jspecify.annotations.Nullable;
 
-/** When threads last missed keys of a cache that they have not put since: the latest {@value #MAX}. Any thread. */
+/**
+ * When threads last missed keys of a cache that they have not put since: the latest {@value #MAX}.
+ *
+ * <p>Any thread may call it, and its monitor guards the misses.
+ */
 final class RecentMisses {
 
     private static final int MAX = 1_024;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * When objects were last put into a cache. Code such as Spring Security's {@code CachingUserDetailsService} puts the
  * object of each hit back, which must not undo an eviction in between: an object that is put again is as old as its
- * last put. Any thread.
+ * last put. Any thread may call it, and its monitor guards its state.
  */
 final class RecentPuts {
 

@@ -16,7 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NoOpCache;
 
-/** The caches of one cache manager by name, and their subscription to the evictions of other nodes. Any thread. */
+/**
+ * The caches of one cache manager by name, and their subscription to the evictions of other nodes.
+ *
+ * <p>Any thread may call it, and evictions arrive on {@code -caches}. Its monitor guards the caches by name.
+ */
 final class SharedCaches implements AutoCloseable {
 
     /** For further caches that only other nodes use, each eviction counts as one of all their keys. */

@@ -12,7 +12,11 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.util.ClassUtils;
 
-/** A local cache manager of the application, whose evictions reach all nodes. Any thread. */
+/**
+ * A local cache manager of the application, whose evictions reach all nodes.
+ *
+ * <p>Any thread may call it, and a concurrent map holds its caches.
+ */
 final class WrappedCacheManager implements NodeCaches, DisposableBean {
 
     private static final boolean CAFFEINE = isPresent("com.github.benmanes.caffeine.cache.Cache")
