@@ -46,6 +46,7 @@ public final class CertificateManager {
     private final Ports ports;
     private final AtomicBoolean rotating = new AtomicBoolean();
     private CertificateSource.@Nullable Registration registration;
+    private boolean sourceHasReported;
     private volatile @Nullable Problem unusable;
 
     /**
@@ -81,7 +82,13 @@ public final class CertificateManager {
                 registration = source.onChange(this::onSourceChanged);
             }
             // The source may have changed since the node was created.
-            onSourceChanged(source.current());
+            NodeCertificate current = source.current();
+            synchronized (this) {
+                // What the source has reported meanwhile may be newer than what was read.
+                if (!sourceHasReported) {
+                    onSourceChanged(current);
+                }
+            }
         }
         loop.execute(this::check);
     }
@@ -105,6 +112,7 @@ public final class CertificateManager {
     }
 
     private synchronized void onSourceChanged(NodeCertificate next) {
+        sourceHasReported = true;
         unusable = null;
         if (next.fingerprint().equals(keys.certificate().fingerprint())) {
             return;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.access;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -32,6 +33,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -193,6 +195,23 @@ class CertificateManagerTests {
     }
 
     @Test
+    void certificateThatIsRenewedDuringTheStartStaysInUse() {
+        FakeSource source = new FakeSource(ending(Duration.ofDays(1)));
+        NodeKeys keys = keys(source);
+        NodeCertificate renewed = ending(Duration.ofDays(90));
+        source.afterRead = () -> offerOnAnotherThread(source, renewed);
+
+        start(new TlsConfig(null, source), keys);
+
+        assertThat(keys.certificate().fingerprint()).isEqualTo(renewed.fingerprint());
+        assertThat(transport.presented).containsExactly(renewed.x509());
+    }
+
+    private static void offerOnAnotherThread(FakeSource source, NodeCertificate next) {
+        assertThat(CompletableFuture.runAsync(() -> source.offer(next))).succeedsWithin(AWAIT_TIMEOUT);
+    }
+
+    @Test
     void certificateThatTlsRefusesChangesNothing() {
         FakeSource source = new FakeSource(ending(Duration.ofDays(90)));
         NodeKeys keys = keys(source);
@@ -241,6 +260,7 @@ class CertificateManagerTests {
 
         private final List<Consumer<NodeCertificate>> listeners = new ArrayList<>();
         private NodeCertificate current;
+        private Runnable afterRead = () -> {};
 
         FakeSource(NodeCertificate current) {
             this.current = current;
@@ -253,7 +273,9 @@ class CertificateManagerTests {
 
         @Override
         public NodeCertificate current() {
-            return current;
+            NodeCertificate read = current;
+            afterRead.run();
+            return read;
         }
 
         @Override
