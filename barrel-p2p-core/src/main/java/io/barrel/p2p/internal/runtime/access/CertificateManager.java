@@ -94,10 +94,15 @@ public final class CertificateManager {
     }
 
     /** Uses no more certificates from the source. */
-    public synchronized void stop() {
-        if (registration != null) {
-            registration.close();
+    public void stop() {
+        CertificateSource.Registration open;
+        synchronized (this) {
+            open = registration;
             registration = null;
+        }
+        // Outside the monitor: the source may wait for a call of the listener, which needs it.
+        if (open != null) {
+            open.close();
         }
     }
 

@@ -207,6 +207,18 @@ class CertificateManagerTests {
         assertThat(transport.presented).containsExactly(renewed.x509());
     }
 
+    @Test
+    void stopEndsIfClosingTheRegistrationWaitsForARenewal() {
+        FakeSource source = new FakeSource(ending(Duration.ofDays(1)));
+        CertificateManager manager = start(new TlsConfig(null, source), keys(source));
+        // As a source does that guards its listeners with a lock, and holds it while it calls them.
+        source.beforeClose = () -> offerOnAnotherThread(source, ending(Duration.ofDays(90)));
+
+        manager.stop();
+
+        assertThat(source.listeners).isEmpty();
+    }
+
     private static void offerOnAnotherThread(FakeSource source, NodeCertificate next) {
         assertThat(CompletableFuture.runAsync(() -> source.offer(next))).succeedsWithin(AWAIT_TIMEOUT);
     }
@@ -261,6 +273,7 @@ class CertificateManagerTests {
         private final List<Consumer<NodeCertificate>> listeners = new ArrayList<>();
         private NodeCertificate current;
         private Runnable afterRead = () -> {};
+        private Runnable beforeClose = () -> {};
 
         FakeSource(NodeCertificate current) {
             this.current = current;
@@ -281,7 +294,10 @@ class CertificateManagerTests {
         @Override
         public Registration onChange(Consumer<NodeCertificate> listener) {
             listeners.add(listener);
-            return () -> listeners.remove(listener);
+            return () -> {
+                beforeClose.run();
+                listeners.remove(listener);
+            };
         }
 
         @Override
