@@ -85,7 +85,9 @@ public final class AddressMonitor {
             decide(null);
             return;
         }
-        Tasks.executeOrDrop(worker, this::scan);
+        if (!Tasks.executeOrDrop(worker, this::scan)) {
+            start();
+        }
     }
 
     /** On the worker. */

@@ -21,6 +21,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class AddressMonitorTests {
     private final List<PeerAddress> moves = new ArrayList<>();
     private Supplier<Stream<Problem>> problems = Stream::empty;
     private String host = FIRST.host();
+    private boolean workerIsFull;
 
     private SelfAddress start(boolean chosen) {
         SelfAddress selfAddress = new SelfAddress(new Peer(SELF, FIRST), chosen);
@@ -44,11 +46,18 @@ class AddressMonitorTests {
                 links,
                 () -> 2,
                 loop,
-                Runnable::run,
+                this::runOnWorker,
                 () -> moves.add(selfAddress.self().address()));
         monitor.start();
         problems = monitor::problems;
         return selfAddress;
+    }
+
+    private void runOnWorker(Runnable task) {
+        if (workerIsFull) {
+            throw new RejectedExecutionException("full");
+        }
+        task.run();
     }
 
     private LocalAddresses addresses() {
@@ -104,6 +113,19 @@ class AddressMonitorTests {
         loop.advance(60_000);
 
         assertThat(problems.get()).isEmpty();
+    }
+
+    @Test
+    void checksGoOnAfterTheWorkerWasFull() {
+        start(false);
+        workerIsFull = true;
+        loop.advance(AddressMonitor.PERIOD);
+        workerIsFull = false;
+
+        host = "10.0.0.8";
+        loop.advance(60_000);
+
+        assertThat(moves).containsExactly(new PeerAddress("10.0.0.8", 9_100));
     }
 
     @Test
