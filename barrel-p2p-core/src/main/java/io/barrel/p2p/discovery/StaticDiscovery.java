@@ -87,9 +87,13 @@ public final class StaticDiscovery extends GradualDiscovery {
     @Override
     @InternalApi
     public void report(Consumer<Contact> found) throws IOException {
-        names = List.of();
-        List<ContactSpec> all = specs();
-        names = all.stream().filter(ContactSpec.Dns.class::isInstance).toList();
+        List<ContactSpec> all = List.of();
+        try {
+            all = specs();
+        } finally {
+            // One write, because other threads call hasDnsNames while the file is read.
+            names = all.stream().filter(ContactSpec.Dns.class::isInstance).toList();
+        }
         resolver.resolve(
                 all.stream().filter(spec -> !(spec instanceof ContactSpec.Dns)).toList(), found);
     }

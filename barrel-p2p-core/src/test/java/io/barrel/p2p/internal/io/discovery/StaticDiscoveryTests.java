@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.discovery.StaticDiscovery;
@@ -14,11 +17,13 @@ import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class StaticDiscoveryTests {
 
@@ -154,6 +159,34 @@ class StaticDiscoveryTests {
 
         assertThat(new StaticDiscovery(file(), 9_100).contacts()).isEmpty();
         assertThat(log.warnings()).isNotEmpty();
+    }
+
+    @Test
+    void dnsNamesStayKnownWhileTheFileIsReadAgain() throws IOException {
+        StaticDiscovery discovery = topology("dns:localhost:9100\n");
+        discovery.report(contact -> {});
+        Files.writeString(file(), "dns:localhost:9100\nh2:no-port\n");
+        List<Boolean> meanwhile = new ArrayList<>();
+        // The warning about the bad line is logged in the middle of the look-up.
+        AppenderBase<ILoggingEvent> observer = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                meanwhile.add(discovery.hasDnsNames());
+            }
+        };
+        Logger logger = (Logger) LoggerFactory.getLogger(StaticDiscovery.class);
+        observer.start();
+        logger.addAppender(observer);
+        try {
+            discovery.report(contact -> {});
+        } finally {
+            logger.detachAppender(observer);
+        }
+        assertThat(meanwhile).containsExactly(true);
+
+        Files.delete(file());
+        assertThatIOException().isThrownBy(() -> discovery.report(contact -> {}));
+        assertThat(discovery.hasDnsNames()).isFalse();
     }
 
     private Path file() {
