@@ -155,8 +155,14 @@ public final class FileTrustStore implements TrustStore {
         } catch (IOException e) {
             throw new UncheckedIOException("The pin of " + node + " could not be written: " + e.getMessage(), e);
         }
-        pins.put(node, pin);
+        pins.merge(node, pin, FileTrustStore::keepLastSeen);
         return pin;
+    }
+
+    /** {@link #seen} does not wait for the disk, so it may have changed the old pin while the new one was written. */
+    private static Pin keepLastSeen(Pin old, Pin next) {
+        Instant seen = old.lastSeen();
+        return seen != null && old.publicKey().equals(next.publicKey()) ? next.seenAt(seen) : next;
     }
 
     /** The keys pinned for the node before, with those in between. */

@@ -31,12 +31,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -308,6 +311,26 @@ class FileTrustStoreTests {
         assertThat(open(1).find(ORDERS).orElseThrow().lastSeen()).isNull();
         store.pin(BILLING, key(2), Pin.Source.TOFU);
         assertThat(open(1).find(ORDERS)).map(Pin::lastSeen).hasValue(NOW);
+    }
+
+    @Test
+    void handshakeWhileItsKeyIsPinnedAgainCountsAsSeen() {
+        // A change reads the clock after the old pin, and before it writes the new one.
+        Queue<Runnable> meanwhile = new ArrayDeque<>();
+        InstantSource time = () -> {
+            Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+            return NOW;
+        };
+        FileTrustStore store = FileTrustStore.open(trusted, 10, time.withZone(ZoneOffset.UTC));
+        store.pin(ORDERS, key(1), Pin.Source.TOFU);
+
+        meanwhile.add(() -> store.seen(ORDERS));
+        store.pin(ORDERS, key(1), Pin.Source.OPERATOR);
+        assertThat(store.find(ORDERS)).map(Pin::lastSeen).hasValue(NOW);
+
+        meanwhile.add(() -> store.seen(ORDERS));
+        store.pin(ORDERS, key(2), Pin.Source.OPERATOR);
+        assertThat(store.find(ORDERS).orElseThrow().lastSeen()).isNull();
     }
 
     @Test
