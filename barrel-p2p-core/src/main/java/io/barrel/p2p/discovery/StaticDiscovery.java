@@ -38,6 +38,8 @@ public final class StaticDiscovery extends GradualDiscovery {
     private final int defaultPort;
     private final ContactResolver resolver;
     private Set<String> warned = Set.of();
+
+    /** The look-up writes them, and any thread reads them. */
     private volatile List<ContactSpec> names = List.of();
 
     /** A backend for those contacts. */

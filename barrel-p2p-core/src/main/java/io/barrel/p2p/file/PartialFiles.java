@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The directory in which files arrive. Each transfer has a file of its own: {@code <checksum>.part}, or
  * {@code <checksum>-<n>.part} if that is taken, so no name comes from another node. An interrupted transfer leaves its
- * file to the next one with that checksum. Thread-safe.
+ * file to the next one with that checksum. The {@code -streams} threads use it; its lock guards which files are in use,
+ * and is held while the directory is listed and pruned.
  */
 final class PartialFiles {
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a node can write jobs, reminders and maps to its disk, and how much it has there. The same instance across
- * restarts. Thread-safe.
+ * restarts. Thread-safe, and reading it never blocks. The node updates each value separately, so two of them may stem
+ * from different writes.
  */
 public final class StoreStatus {
 

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the advertised address of a running node correct: watches the addresses of its host, and what its peers see. On
- * the loop.
+ * Keeps the advertised address of a running node correct: watches the addresses of its host, and what its peers see.
+ * Its state is confined to the loop, except for the volatile problem, which any thread reads. The {@code -disk} thread
+ * lists the addresses of the host.
  */
 public final class AddressMonitor {
 

@@ -4,7 +4,10 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 
-/** The address that a node advertises. It may change while the node runs, unless it was configured. Any thread. */
+/**
+ * The address that a node advertises. It may change while the node runs, unless it was configured. The loop writes its
+ * volatile fields, and any thread reads them.
+ */
 public final class SelfAddress {
 
     private final boolean configured;

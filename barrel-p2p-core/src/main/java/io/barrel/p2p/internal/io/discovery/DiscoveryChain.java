@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * Queries several backends in sequence. If one fails, only its own contacts are missing, and lasting failures are
  * {@link #problems} until that call succeeds. An interrupt ends the backend that is running, not the chain.
  *
- * <p>Blocks as its backends do. Safe for use by any thread: each backend is called by one thread at a time.
+ * <p>Blocks as its backends do. The {@code -discovery} and {@code -announcement} threads call the backends, each of
+ * which has a lock. The failures are in a concurrent map, which any thread reads.
  */
 public final class DiscoveryChain {
 

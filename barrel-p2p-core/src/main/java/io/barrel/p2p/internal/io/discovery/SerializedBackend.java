@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Serializes the calls of a backend. If a call never returns, as with a dead file server, the others time out after a
- * moment each.
+ * moment each. The {@code -discovery} and {@code -announcement} threads use it, and hold its fair lock during a call.
  */
 final class SerializedBackend {
 

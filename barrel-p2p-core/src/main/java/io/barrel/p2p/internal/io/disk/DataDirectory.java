@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * The data directory of a node: its lock, its name ({@code node.name}) and its state ({@code node.state}: name, last
  * incarnation, high water of the hybrid clock). Used by one node at a time.
  *
- * <p>Blocks on the disk. Safe for use by any thread.
+ * <p>Blocks on the disk. The thread that starts the node uses it, and then the {@code -disk} thread; its monitor guards
+ * the state and is held while that is written.
  */
 public final class DataDirectory implements AutoCloseable {
 

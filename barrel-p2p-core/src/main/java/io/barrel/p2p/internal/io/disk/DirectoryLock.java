@@ -14,7 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** An exclusive lock on a data directory, held by one node of one process until closed, or until the process dies. */
+/**
+ * An exclusive lock on a data directory, held by one node of one process until closed, or until the process dies. The
+ * threads that start and stop nodes use it; a concurrent set holds the directories that are locked in this JVM.
+ */
 final class DirectoryLock implements AutoCloseable {
 
     static final String FILE = "lock";

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What a POSIX file system supports, probed after a failure: those of Windows shares, Azure Files and WSL do not keep
- * file modes, and some cannot fsync a directory.
+ * file modes, and some cannot fsync a directory. Any thread may probe; a concurrent map holds the results.
  *
  * @param keepsModes whether a file has the mode it is given
  * @param forcesDirectories whether a directory can be flushed to the disk

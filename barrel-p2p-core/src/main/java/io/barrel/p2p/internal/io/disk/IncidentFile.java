@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@code database.incidents}: what a node has lost or set aside because of its database, one line each. An operator
- * acknowledges them by deleting the file. Its methods block on the disk; any thread.
+ * acknowledges them by deleting the file. Its methods block on the disk. Any thread may call them; the monitor of the
+ * class lets one thread add a line at a time.
  */
 public record IncidentFile(Path path) {
 

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives Netty a {@link NativeDirectory}. Netty fixes its directory when it loads its first native library, for
- * whomever, so the choice is made once, and as early as possible. Safe for use by any thread.
+ * whomever, so the choice is made once, and as early as possible. Any thread may call it; the monitor of the class
+ * guards the choice.
  */
 public final class NettyDirectory {
 

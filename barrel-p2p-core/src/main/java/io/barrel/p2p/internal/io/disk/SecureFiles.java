@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Files and directories that belong to the node alone: directories have mode 0700, files 0600 from the moment they
  * exist, and a file is replaced as a whole or not at all. Safe for use by any thread as long as no two write the same
- * file. Where the file system has no modes (Windows), only the permissions of the data directory protect it, and they
- * are not checked here.
+ * file; its only mutable state is a concurrent set of the directories that were logged. Where the file system has no
+ * modes (Windows), only the permissions of the data directory protect it, and they are not checked here.
  */
 public final class SecureFiles {
 

@@ -8,9 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists a high-water mark that is later than all timestamps of this run, so that the next run repeats none, even
- * if the process is killed and the clock is set back meanwhile. It is some seconds ahead, and is advanced only when
- * timestamps reach it. On the loop.
+ * Persists a high-water mark that is later than all timestamps of this run, so that the next run repeats none, even if
+ * the process is killed and the clock is set back meanwhile. It is some seconds ahead, and is advanced only when
+ * timestamps reach it. It is confined to the loop, except that the {@code -disk} thread writes the mark and then clears
+ * a volatile flag.
  */
 public final class TimestampReservation {
 

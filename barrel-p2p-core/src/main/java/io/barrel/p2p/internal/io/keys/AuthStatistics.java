@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts handshakes. Safe for use by any thread. A connection that reached another node than the intended one is not
- * counted.
+ * Counts handshakes. The loop records them, and any thread reads: the counts are adders, and a lock guards the
+ * durations. A connection that reached another node than the intended one is not counted.
  */
 public final class AuthStatistics {
 

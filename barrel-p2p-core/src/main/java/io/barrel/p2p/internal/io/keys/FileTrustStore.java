@@ -34,6 +34,10 @@ import org.slf4j.LoggerFactory;
  * {@code <node>.pub} that an operator copies there counts from the next {@link #open} on, and one that is deleted there
  * is no longer a pin then. A damaged file stops the start; otherwise a known peer would count as new, and trust on
  * first use would pin any key for its name. The caller of {@link #open} must hold the lock of the data directory.
+ *
+ * <p>Application threads and the {@code -disk} thread change pins under its monitor, which is held while they are
+ * written. The pins are in a concurrent map, so any thread reads them, and the loop calls {@link #seen}, without
+ * waiting for the disk.
  */
 public final class FileTrustStore implements TrustStore {
 

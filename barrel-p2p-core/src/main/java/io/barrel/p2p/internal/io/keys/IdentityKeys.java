@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a node on disk: {@code node.key} and {@code node.pub}, 32 raw bytes each (RFC 8032), and
- * {@code succession}. Any thread may read; changes block on the disk and are not safe for use by several threads.
+ * {@code succession}. Any thread may read the volatile identity. Changes block on the disk, and the monitor of
+ * {@link NodeKeys} guards them.
  *
  * <p>A change writes the new link of the succession first, then the pair: a link to a key that was never used is
  * harmless, because {@link SuccessionChain#endingAt} leaves it out, but a key without its link would be unknown to

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The keys of a node on disk: its identity and its TLS certificate, each a pair of files in a directory of its own. Any
- * thread may read, which never blocks; rotations block on the disk, one at a time. The caller of {@link #open} must
- * hold the lock of the data directory.
+ * thread may read the volatile keys, which never blocks. Rotations block on the disk, on an application thread or the
+ * {@code -disk} thread, and hold its monitor. The caller of {@link #open} must hold the lock of the data directory.
  */
 public final class NodeKeys implements KeyRotation {
 

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one transport, their shared services, and their counters. Confined to the loop; the counters may
- * be read by any thread.
+ * The connections of one transport, their shared services, and their counters. Confined to the loop; the counters are
+ * volatile, and may be read by any thread.
  */
 final class ConnectionRegistry {
 

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and tracks the outbound connection attempts of a transport. Confined to the loop. */
+/**
+ * Starts and tracks the outbound connection attempts of a transport. Confined to the loop, except that any thread reads
+ * the volatile count of dials.
+ */
 final class Dialler {
 
     /** The maximum number of dials at once; more would gain nothing. */

@@ -23,7 +23,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Looks up the addresses of hosts off the loop, on a few threads that end when idle; literals need none. */
+/**
+ * Looks up the addresses of hosts off the loop, on a few threads that end when idle; literals need none. Any thread may
+ * call it; it has no mutable state but its {@code -resolver} pool.
+ */
 final class HostResolver implements AutoCloseable {
 
     private static final int THREADS = 4;

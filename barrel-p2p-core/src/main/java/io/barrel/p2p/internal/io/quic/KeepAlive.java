@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * Monitors a link: each quarter of the idle timeout it sends a keep-alive if nothing was received since the last
  * tick, and closes the link when nothing comes back. While frames are in flight it checks for stalls, on unwatched
  * links too. Ends a watched link at once if the peer's port is closed. Also keeps the link's statistics.
+ *
+ * <p>It is confined to the loop, except for {@link #statistics}: any thread reads the volatile counts, and an atomic
+ * flag keeps it from queuing more than one refresh.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class KeepAlive {

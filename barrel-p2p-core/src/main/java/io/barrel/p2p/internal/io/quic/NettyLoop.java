@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adapts a Netty event loop to {@link Loop}. If a task throws, the node must stop; other tasks still run until it has.
+ * Any thread may call it; the loop writes the volatile id of its thread once.
  */
 final class NettyLoop implements Loop {
 

@@ -31,7 +31,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The transport over QUIC (RFC 9000): one UDP port and one event loop for every link, dialled or accepted. */
+/**
+ * The transport over QUIC (RFC 9000): one UDP port and one event loop for every link, dialled or accepted.
+ *
+ * <p>Its connections are confined to the loop. Any thread may read the statistics. Other threads than the loop change
+ * the certificate and close it; an atomic flag lets only the first call begin the close.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class QuicTransport implements TransportProvider.Bound {
 

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The parent of all QUIC connections, dialled and accepted. It has no socket of its own: UDP channels on the same loop
  * feed it and carry its packets away, so the codecs' parent stays the same while sockets are opened and closed.
+ *
+ * <p>It is confined to the loop, except that any thread reads the volatile counts of bytes.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class SharedSocket extends AbstractChannel {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS contexts of a transport: mutual TLS, without early data. Any well-formed certificate is accepted: a peer is
- * identified only by the authentication that follows, which is bound to both certificates. Any thread.
+ * identified only by the authentication that follows, which is bound to both certificates. The loop reads the volatile
+ * contexts; the threads that change the certificate or close the transport replace them.
  *
  * <p>A connection keeps the certificate it began with. The native half of an unused context is freed by the codec when
  * the last of its connections has ended and its Java object was finalized; there is no other way to free it.

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads SQLite before a file is opened, so that a fault of the library is never taken for a fault of the file. Its
- * classes are found by name, because nodes without jobs, reminders and maps do not need them. Any thread.
+ * classes are found by name, because nodes without jobs, reminders and maps do not need them. Any thread may call it;
+ * one lock for the whole JVM guards the loading and its result.
  */
 final class SqliteLibrary {
 

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * Keeps entries in a SQLite database, {@code coordination.db}. The first entry creates it; no class of SQLite is loaded
  * before that. After a failure it is opened again. A damaged file is renamed, and the entries that can be read from it
  * are used.
+ *
+ * <p>The thread that starts the node loads it, the {@code -store} thread writes it, and an application thread makes a
+ * backup. Its monitor guards all state and is held during I/O, so the loop must not call it.
  */
 public final class SqliteStore implements EntryStore {
 

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates the admission policies for peers off the loop, and delivers the result on it. Confined to the loop,
- * except for the policies.
+ * Evaluates the admission policies for peers off the loop, and delivers the result on it. Confined to the loop, except
+ * for the policies, which run on the {@code -admission} threads; an evaluation shares two volatile fields with its
+ * thread.
  *
  * <p>Policies get half of the handshake timeout, so that the peer receives {@code rejected} before its own timeout.
  */

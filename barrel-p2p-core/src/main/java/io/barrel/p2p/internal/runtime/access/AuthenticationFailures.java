@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The peers with which authentication keeps failing, in either direction. A node with a wrong cookie proves no more
- * than an outsider does, but it gives a name and tries again. Only such failures count, and only while they recur.
- * Any thread.
+ * than an outsider does, but it gives a name and tries again. Only such failures count, and only while they recur. The
+ * loop records them, and any thread asks for the problems; its monitor guards the failures.
  */
 public final class AuthenticationFailures {
 

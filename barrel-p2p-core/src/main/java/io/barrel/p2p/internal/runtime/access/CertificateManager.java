@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Manages the TLS certificate of a running node: activates a changed one, takes new ones from their source, warns
  * before it expires, and rotates it if that is configured.
+ *
+ * <p>The loop checks the expiry, and the {@code -disk} thread rotates; an atomic flag allows one such rotation at a
+ * time. The monitor guards the registration and serializes changes of the certificate, which come on the source's
+ * threads and on those that start the node or rotate. The loop never takes it.
  */
 public final class CertificateManager {
 

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 
 /**
  * The file {@code revocations} of a node, replaced as a whole. A damaged one stops the start; otherwise a revoked peer
- * could be admitted. Safe for use by any thread.
+ * could be admitted. The {@code -disk} thread and application threads save it; its monitor guards the file and the
+ * count of written changes.
  */
 public final class RevocationFile {
 
