@@ -99,7 +99,9 @@ final class LeaderOnlyExecutor implements Drainable {
                     ? CurrentLeadership.proceed(leadership, invocation)
                     : method.skippedResult();
         } finally {
-            call.end();
+            if (call.end()) {
+                calls.forEach(Call::restoreInterrupt);
+            }
             calls.remove(call);
             completeIfIdle();
         }
@@ -175,12 +177,16 @@ final class LeaderOnlyExecutor implements Drainable {
             }
         }
 
-        /** Clears the interrupt flag, because the thread continues with other work. */
-        @SuppressWarnings("ResultOfMethodCallIgnored")
-        synchronized void end() {
+        /** Clears the interrupt flag, because the thread continues with other work. Returns whether it has done so. */
+        synchronized boolean end() {
             thread = null;
-            if (interrupted) {
-                Thread.interrupted();
+            return interrupted && Thread.interrupted();
+        }
+
+        /** A nested call has cleared the flag of the calling thread, which may have been set for this call too. */
+        synchronized void restoreInterrupt() {
+            if (interrupted && Thread.currentThread().equals(thread)) {
+                Thread.currentThread().interrupt();
             }
         }
     }

@@ -104,6 +104,21 @@ class LeaderOnlyTests {
         });
     }
 
+    @Test
+    void interruptOutlastsANestedMethodAndEndsWithTheOutermost() {
+        runner.withBean(LongWork.class).run(context -> {
+            elections.lead("long");
+            LongWork work = context.getBean(LongWork.class);
+            Runnable nested = () ->
+                    assertThat(work.isInterruptedAfter(() -> elections.lose("long"))).contains(true);
+
+            Optional<Boolean> outer = work.isInterruptedAfter(nested);
+
+            assertThat(Thread.interrupted()).isFalse();
+            assertThat(outer).contains(true);
+        });
+    }
+
     /** No transaction where it does not run, and the leadership on the thread of @Async. */
     @Test
     void worksTogetherWithOtherSpringAdvice() {
@@ -239,6 +254,12 @@ class LeaderOnlyTests {
 
         boolean interrupted() {
             return interrupted;
+        }
+
+        @LeaderOnly(value = "long", interrupt = true)
+        Optional<Boolean> isInterruptedAfter(Runnable step) {
+            step.run();
+            return Optional.of(Thread.currentThread().isInterrupted());
         }
 
         @LeaderOnly(value = "long", interrupt = true)
