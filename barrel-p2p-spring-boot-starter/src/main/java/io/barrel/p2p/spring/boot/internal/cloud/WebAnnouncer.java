@@ -121,14 +121,17 @@ public final class WebAnnouncer
 
     /** Announces the endpoint if the application accepts traffic, and withdraws it otherwise. */
     private void syncWithReadiness() {
-        if (!readiness.isAccepting()) {
-            withdraw();
-        } else if (begin()) {
+        if (announceOrWithdraw()) {
             context.publishEvent(new InstanceRegisteredEvent<>(this, announcement));
         }
     }
 
-    private synchronized boolean begin() {
+    /** Reads the readiness under the monitor, so that its latest change wins. Returns whether it has announced. */
+    private synchronized boolean announceOrWithdraw() {
+        if (!readiness.isAccepting()) {
+            withdraw();
+            return false;
+        }
         Integer web = port;
         if (!running || announced != null || web == null || node.node().isEmpty()) {
             return false;

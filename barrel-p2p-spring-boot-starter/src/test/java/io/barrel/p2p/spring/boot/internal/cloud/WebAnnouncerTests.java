@@ -1,7 +1,9 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.isA;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -82,6 +84,25 @@ class WebAnnouncerTests {
         announcer.stop();
         become(ReadinessState.ACCEPTING_TRAFFIC);
         assertThat(mock.services.offered).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACCEPTING_TRAFFIC, REFUSING_TRAFFIC", "REFUSING_TRAFFIC, ACCEPTING_TRAFFIC"})
+    void endpointFollowsTheLaterOfTwoConcurrentChangesOfReadiness(ReadinessState earlier, ReadinessState later)
+            throws InterruptedException {
+        WebAnnouncer announcer = announcer(NO_PATHS, Map.of(), Duration.ZERO);
+        announcer.onApplicationEvent(new Initialized(8080, context));
+        announcer.start();
+        Thread overtaken = new Thread(() -> become(earlier));
+
+        synchronized (announcer) {
+            overtaken.start();
+            await().atMost(AWAIT_TIMEOUT).until(() -> overtaken.getState() == Thread.State.BLOCKED);
+            become(later);
+        }
+        overtaken.join();
+
+        assertThat(mock.services.offered).hasSize(later == ReadinessState.ACCEPTING_TRAFFIC ? 1 : 0);
     }
 
     private void become(ReadinessState state) {
