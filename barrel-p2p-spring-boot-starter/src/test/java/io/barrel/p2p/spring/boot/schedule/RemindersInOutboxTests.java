@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.spy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.schedule.Cancelled;
@@ -214,6 +216,30 @@ class RemindersInOutboxTests {
         assertThat(stage).isCompleted();
         assertThat(table.read(null)).isEmpty();
         assertThat(firedInTheEnd()).containsExactly("a");
+    }
+
+    @Test
+    void rowThatIsCommittedWhileTheRelayStartsIsDeleted() {
+        OutboxTable watched = spy(table);
+        OutboxRelay starting = new OutboxRelay(a.node.p2p(), watched, 0);
+        ReminderOutbox outbox = new ReminderOutbox(starting, pool);
+        willAnswer(call -> {
+                    Object page = call.callRealMethod();
+                    inTransaction(() ->
+                            assertThat(outbox.schedule(TOPIC, "a", SOON)).isPresent());
+                    return page;
+                })
+                .willCallRealMethod()
+                .given(watched)
+                .read(null);
+
+        starting.start();
+        try {
+            until(() -> starting.status().pending() == 0);
+            assertThat(table.read(null)).isEmpty();
+        } finally {
+            starting.stop();
+        }
     }
 
     @Test

@@ -134,8 +134,10 @@ public final class OutboxRelay implements SmartLifecycle {
         OutboxDrain first = new OutboxDrain(table, reminders, false);
         first.run(() -> node.node().isPresent());
         client.resumeHandlers();
-        flushing.set(false);
         running = true;
+        // No flush was scheduled for what was committed during the drain.
+        flushing.set(false);
+        flushSoon();
         subscriptions = List.of(
                 node.subscribe(MemberSuspected.class, event -> drainWithin(0)),
                 node.subscribe(MemberDown.class, event -> drainWithin(0)));
