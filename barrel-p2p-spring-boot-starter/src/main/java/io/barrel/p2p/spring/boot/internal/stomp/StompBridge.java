@@ -93,7 +93,12 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
         String address = "users:" + instances.name();
         UserReplication.Transport transport =
                 (to, payload) -> node.messaging().request(to, address, payload, Instances.TIMEOUT);
-        Runnable poll = () -> replication.onInstances(instances.others(), transport);
+        Runnable poll = () -> {
+            // The poller and the handler both poll, and an older list must not be applied after a newer one.
+            synchronized (replication) {
+                replication.onInstances(instances.others(), transport);
+            }
+        };
         Subscription handler = node.messaging().handle(address, MessageHandler.consuming(request -> {
             poll.run();
             replication.onRequest(request.from(), request.payload());
