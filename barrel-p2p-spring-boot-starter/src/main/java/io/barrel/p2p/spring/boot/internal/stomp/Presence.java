@@ -18,7 +18,7 @@ final class Presence {
     private final ApplicationEventPublisher events;
     private final Set<String> online = ConcurrentHashMap.newKeySet();
     private volatile boolean begun;
-    private volatile boolean publishing;
+    private volatile boolean paused;
 
     Presence(ClusterUserRegistry users, ApplicationEventPublisher events) {
         this.users = users;
@@ -30,27 +30,27 @@ final class Presence {
         if (!begun) {
             users.replication.replicas().forEach(replica -> online.addAll(replica.keySet()));
             begun = true;
-            resume();
         }
     }
 
     /** Goes on after a restart of the application context. */
     void resume() {
-        publishing = begun;
+        paused = false;
     }
 
     /** An instance that stops loses sight of the others, whose users stay online. */
     void pause() {
-        publishing = false;
+        paused = true;
     }
 
     /** To be called periodically, by one thread at a time. */
     void publish() {
-        for (Iterator<String> changed = users.replication.changedUsers.iterator(); publishing && changed.hasNext(); ) {
+        Iterator<String> changed = users.replication.changedUsers.iterator();
+        while (begun && !paused && changed.hasNext()) {
             String user = changed.next();
             changed.remove(); // before the look-up, so that a later change is not missed
             boolean listed = users.getUser(user) != null;
-            if (publishing && (listed ? online.add(user) : online.remove(user))) {
+            if (!paused && (listed ? online.add(user) : online.remove(user))) {
                 announce(listed ? new UserOnline(user) : new UserOffline(user));
             }
         }

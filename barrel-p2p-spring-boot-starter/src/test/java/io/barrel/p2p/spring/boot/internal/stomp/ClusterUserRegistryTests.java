@@ -151,6 +151,20 @@ class ClusterUserRegistryTests {
     }
 
     @Test
+    void instanceThatStopsBeforeItIsReadyAnnouncesNobodyAsOffline() {
+        Instance stopping = all.get(1);
+        all.get(0).connect("ada", "first");
+        settle();
+
+        stopping.presence.pause();
+        stopping.begin();
+        stopping.poll(other -> false);
+        stopping.presence.publish();
+
+        assertThat(stopping.believed).containsExactly("ada");
+    }
+
+    @Test
     void userWithMoreSessionsThanFitIntoAMessageIsListed() {
         for (int i = 0; i < 3_000; i++) {
             all.get(0).connect("kiosk", "session" + i);
