@@ -50,7 +50,9 @@ final class Presence {
             String user = changed.next();
             changed.remove(); // before the look-up, so that a later change is not missed
             boolean listed = users.getUser(user) != null;
-            if (!paused && (listed ? online.add(user) : online.remove(user))) {
+            if (paused) {
+                users.replication.changedUsers.add(user); // for after a restart
+            } else if (listed ? online.add(user) : online.remove(user)) {
                 announce(listed ? new UserOnline(user) : new UserOffline(user));
             }
         }

@@ -1,6 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.spring.boot.stomp.UserOffline;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.user.SimpSession;
+import org.springframework.messaging.simp.user.SimpUser;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.web.socket.CloseStatus;
@@ -162,6 +165,30 @@ class ClusterUserRegistryTests {
         stopping.presence.publish();
 
         assertThat(stopping.believed).containsExactly("ada");
+    }
+
+    @Test
+    void changeThatAStopOvertakesIsAnnouncedAfterTheRestart() {
+        SimpUserRegistry local = mock();
+        ClusterUserRegistry registry = new ClusterUserRegistry(local);
+        List<Object> events = new ArrayList<>();
+        Presence presence = new Presence(registry, events::add);
+        SimpUser ada = mock();
+        given(local.getUser("ada"))
+                .willAnswer(call -> {
+                    presence.pause();
+                    return ada;
+                })
+                .willReturn(ada);
+        presence.begin();
+        registry.replication.onChanged("ada", "first");
+        presence.publish();
+        assertThat(events).isEmpty();
+
+        presence.resume();
+        presence.publish();
+
+        assertThat(events).containsExactly(new UserOnline("ada"));
     }
 
     @Test
