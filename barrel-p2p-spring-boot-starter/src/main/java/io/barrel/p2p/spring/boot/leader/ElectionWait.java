@@ -14,7 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of skipped ones. Any thread. */
+/**
+ * Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of skipped ones. Any thread may call it.
+ * A call joins the concurrent set of waiting ones before it reads the volatile {@code stopping}, so a stop misses none.
+ */
 final class ElectionWait {
 
     private static final Logger logger = LoggerFactory.getLogger(ElectionWait.class);

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The elections in which this node is a candidate for {@link LeaderOnly} methods, and the running calls of these
- * methods. Any thread.
+ * methods. Any thread may call it, and a {@code -leaders} thread interrupts calls. The candidacies and the calls are in
+ * concurrent collections, and the monitor of a call keeps an interrupt from arriving after its end.
  */
 final class LeaderOnlyExecutor implements Drainable {
 

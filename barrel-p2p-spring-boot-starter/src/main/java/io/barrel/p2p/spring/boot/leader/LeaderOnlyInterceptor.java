@@ -13,7 +13,10 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-/** Calls {@link LeaderOnly} methods only on the leader. */
+/**
+ * Calls {@link LeaderOnly} methods only on the leader. Any thread may call it; the methods are cached in a concurrent
+ * map.
+ */
 final class LeaderOnlyInterceptor implements MethodInterceptor {
 
     private final ConfigurableBeanFactory beans;

@@ -26,6 +26,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 /**
  * Creates a proxy for each bean with {@link LeaderOnly} methods. The proxy checks the leadership before a transaction
  * begins, and on the thread that runs an {@code @Async} method. {@code @Scheduled} methods are called through it too.
+ * The threads that create beans add problems to a concurrent set, which the {@code -problems} pool reads.
  */
 final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {

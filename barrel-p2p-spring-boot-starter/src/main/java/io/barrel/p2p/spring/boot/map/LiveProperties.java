@@ -34,7 +34,9 @@ import org.springframework.util.ClassUtils;
 /**
  * Makes the entries of the map {@value #MAP} properties of the application. When one changes, the
  * {@link org.springframework.boot.context.properties.ConfigurationProperties} beans that use it are bound again, by
- * Spring Cloud if the application has it. When one is removed, they first get back what they had before.
+ * Spring Cloud if the application has it. When one is removed, they first get back what they had before. A
+ * {@code -maps} thread and the thread that calls {@link #catchUp} apply changes under its monitor, which guards the
+ * original values and the binding.
  */
 final class LiveProperties implements MapListener<String, String>, ReplicatedStateUser, DisposableBean {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.util.StringUtils;
 
-/** Properties below some prefixes, which may change at any time. Any thread. */
+/** Properties below some prefixes, which may change at any time. Any thread may read them from the concurrent map. */
 final class LivePropertySource extends EnumerablePropertySource<Map<String, String>> {
 
     private final Collection<String> prefixes;

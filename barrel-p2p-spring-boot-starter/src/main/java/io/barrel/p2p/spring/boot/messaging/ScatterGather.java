@@ -15,7 +15,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
-/** Sends a request to each of several members, with a limited number in progress at the same time. */
+/**
+ * Sends a request to each of several members, with a limited number in progress at the same time. The caller and the
+ * threads that complete the requests share concurrent collections. The atomic {@code due} lets one of them send at a
+ * time.
+ */
 final class ScatterGather<T> {
 
     /** Each request may need its own link, and its reply may have 1 MB. */

@@ -18,7 +18,10 @@ import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Runs a method in a transaction that first records its occurrence. Commits only if the run is a success. */
+/**
+ * Runs a method in a transaction that first records its occurrence. Commits only if the run is a success. The
+ * {@code -jobs} threads share only the routing, which is created once; the state of a run is confined to its thread.
+ */
 final class ExactlyOnceJob implements Job {
 
     private final Job method;

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Registers the {@link ReminderListener} methods of all beans for their topics. */
+/**
+ * Registers the {@link ReminderListener} methods of all beans for their topics. The starting thread fills a concurrent
+ * map of them, which any thread that schedules a reminder reads.
+ */
 final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
         implements ReplicatedStateUser, ScheduledWork {
 

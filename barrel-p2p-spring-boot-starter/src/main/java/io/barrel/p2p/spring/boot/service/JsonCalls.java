@@ -19,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Writes and reads calls and results as JSON. A call is <code>{"method":"price","arguments":["tea"]}</code>; a result
  * is the value, {@code null} for {@code void}. Types are those that the methods declare; the JSON contains no types.
+ * Any thread may call it; the types that were warned of are in a concurrent set.
  */
 final class JsonCalls {
 

@@ -34,7 +34,11 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Offers the {@link P2pService} beans while the application accepts traffic. Before that, only it can call them. */
+/**
+ * Offers the {@link P2pService} beans while the application accepts traffic. Before that, only it can call them.
+ * Spring's lifecycle and the threads that change the readiness call it, and its monitor guards the registrations. The
+ * services are collected before the start.
+ */
 final class P2pServiceRegistrar extends BeanRegistrar {
 
     private static final String REMEDY =

@@ -8,7 +8,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 /**
  * This application's own web endpoint as it is announced. Before the web server is up only the service's name is known,
  * and all other methods throw {@link IllegalStateException}. After the endpoint was withdrawn, it keeps the values that
- * were announced last. Any thread.
+ * were announced last. The announcer writes the volatile endpoint, and any thread reads it.
  */
 public final class P2pRegistration implements Registration {
 

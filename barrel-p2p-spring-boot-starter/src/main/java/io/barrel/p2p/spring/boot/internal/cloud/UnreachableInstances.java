@@ -23,7 +23,7 @@ import org.springframework.cloud.client.loadbalancer.Response;
 /**
  * Members whose web endpoints should not be called now, because they are suspected or because the load balancer of this
  * application could not connect to them shortly before. So a killed instance causes few failed requests, although the
- * cluster takes some seconds to mark it dead. Any thread.
+ * cluster takes some seconds to mark it dead. Any thread may call it; the failures are in a concurrent map.
  *
  * <p>The discovery client omits them, because the load balancer has no extension point for that.
  */

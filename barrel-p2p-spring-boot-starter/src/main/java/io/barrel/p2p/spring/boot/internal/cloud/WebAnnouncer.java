@@ -29,6 +29,8 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Announces the application's web endpoint while the application accepts traffic, and withdraws it before anything else
  * stops. After that the web server runs on for a while, to serve callers that have already chosen this instance.
+ * Spring's lifecycle, the threads that change the readiness and the {@code -events} thread call it. Its monitor guards
+ * the announcement, and the ports are volatile.
  */
 public final class WebAnnouncer
         implements SmartLifecycle,

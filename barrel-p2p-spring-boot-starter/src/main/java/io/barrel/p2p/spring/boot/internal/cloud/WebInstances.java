@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The web endpoints in the service registry of this node. Endpoints that cannot be called are left out and logged once.
- * Any thread; never blocks.
+ * Any thread may call it, and it never blocks: it caches unchanging snapshots in a concurrent map and a volatile field.
  */
 public final class WebInstances {
 

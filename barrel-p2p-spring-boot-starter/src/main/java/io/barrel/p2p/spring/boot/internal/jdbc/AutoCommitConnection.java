@@ -15,7 +15,8 @@ import org.springframework.jdbc.support.JdbcUtils;
  * A connection that takes no part in the application's transactions. Each statement commits by itself, so a process
  * that pauses or is cut off holds no lock, and each has a query timeout and a network timeout.
  *
- * <p>Borrows a connection at the first call, and keeps it until it breaks or this is closed. One thread at a time.
+ * <p>Borrows a connection at the first call, and keeps it until it breaks or this is closed. One thread at a time may
+ * use it, and the connection is volatile so that any thread may call {@link #isOpen}.
  */
 public final class AutoCommitConnection implements AutoCloseable {
 

@@ -5,7 +5,10 @@ import io.barrel.p2p.internal.node.JoinStatus;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Whether the cluster refuses this node, for the parts that write to its tables directly. Any thread. */
+/**
+ * Whether the cluster refuses this node, for the parts that write to its tables directly. Discovery writes its volatile
+ * fields, and any thread may read them or wait on the latch.
+ */
 public final class ClusterAdmission {
 
     /**

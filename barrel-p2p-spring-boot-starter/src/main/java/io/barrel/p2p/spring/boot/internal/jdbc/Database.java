@@ -20,7 +20,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The application's database. Creating it needs no connection, so the node can be created before Flyway or Liquibase
- * have run. Any thread.
+ * have run. Any thread may call it; its monitor guards the time of the last eviction.
  */
 public final class Database {
 

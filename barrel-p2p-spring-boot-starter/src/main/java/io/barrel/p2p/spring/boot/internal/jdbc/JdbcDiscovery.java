@@ -32,7 +32,8 @@ import org.springframework.core.NestedExceptionUtils;
  * <p>A node reads the table only after it has written its row, so of any two nodes, the later one finds the earlier.
  * That is why a node that is synchronized need not read for each look-up: newcomers dial it.
  *
- * <p>Any thread; statements are made by one at a time.
+ * <p>Any thread may call it. A lock lets one at a time make statements, and their results are volatile, so that readers
+ * never wait for the database.
  */
 public final class JdbcDiscovery implements NodeRegistry {
 

@@ -15,7 +15,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Grants leases in the table {@code p2p_lease}, on the calling thread. Any thread.
+ * Grants leases in the table {@code p2p_lease}, on the calling thread. Any thread may call it, usually one of
+ * {@code -leases}. The leases are in a concurrent map, and {@link KeptConnection} guards the connection.
  *
  * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. If a
  * statement is slow on it, those of other leases take a connection from the pool.

@@ -23,7 +23,8 @@ import org.springframework.util.StringUtils;
 
 /**
  * The table {@code p2p_entry} as the shared store of one run of a node. It keeps one connection of the pool, so that a
- * write which is awaited in a transaction never waits for the pool. Each statement commits by itself.
+ * write which is awaited in a transaction never waits for the pool. Each statement commits by itself. Its state is
+ * confined to the {@code -database} thread, except for the volatile {@code open}, which the connection's timer reads.
  */
 public final class JdbcSharedStore implements SharedStore {
 

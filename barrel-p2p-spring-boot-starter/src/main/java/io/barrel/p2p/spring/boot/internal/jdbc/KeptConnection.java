@@ -17,7 +17,9 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 /**
  * Keeps a connection, so that its owner can work while the application holds all others, and exchanges it regularly, so
  * that the pool can retire it. The old one goes back only when the next is here: an exhausted pool would give it to a
- * transaction that may wait for the owner. Any thread.
+ * transaction that may wait for the owner. Any thread may call it, and a timer thread makes the exchanges. The lock
+ * guards the use and the replacement of the connection; the monitor guards the scheduled tasks, and is never held while
+ * waiting for the lock.
  */
 final class KeptConnection {
 

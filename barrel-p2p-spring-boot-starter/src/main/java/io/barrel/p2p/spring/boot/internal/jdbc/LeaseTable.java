@@ -14,7 +14,8 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The statements on {@code p2p_lease}, each of which commits by itself. Times are those of the database. Any thread.
+ * The statements on {@code p2p_lease}, each of which commits by itself. Times are those of the database. Any thread may
+ * call it; it shares only an atomic counter and a volatile problem.
  *
  * <p>A lease has a row for each scope that has used it. While a rolling update turns a scope on, two rows stand for one
  * lease. So a node first takes its own row and then reads the others, and of two that do so at once at least one sees

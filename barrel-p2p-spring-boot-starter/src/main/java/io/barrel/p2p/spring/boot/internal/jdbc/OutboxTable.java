@@ -22,7 +22,8 @@ import org.springframework.jdbc.core.RowMapper;
 
 /**
  * The table {@code p2p_outbox}: entries of reminders that transactions have written, until a node has stored them. No
- * statement waits for a row of another transaction that is open. Any thread.
+ * statement waits for a row of another transaction that is open. Any thread may call it. The thread that reads the rows
+ * writes the table's volatile location, and the threads of transactions read it.
  */
 public final class OutboxTable {
 

@@ -24,7 +24,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Checks if a data source leads to a tenant: a writable database or schema other than the tables' own. Any thread. */
+/**
+ * Checks if a data source leads to a tenant: a writable database or schema other than the tables' own. The threads of
+ * all runs of a method share it, with an atomic count of samples and a synchronized set of replicas.
+ */
 public final class Routing {
 
     private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);

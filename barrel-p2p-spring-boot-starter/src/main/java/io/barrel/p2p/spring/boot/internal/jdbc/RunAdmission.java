@@ -18,7 +18,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Tells the node how many runs with {@code exactlyOnce} it may begin: as configured, or as many as the pool can spare,
- * and none from a failure of the database until it takes a write again. Any thread.
+ * and none from a failure of the database until it takes a write again. Any thread may call it, and it probes on a
+ * thread of its own. Its monitor guards the limit and the waiting threads, and is not held during a statement.
  */
 public final class RunAdmission implements AutoCloseable {
 

@@ -12,7 +12,8 @@ import org.springframework.dao.DataAccessException;
 
 /**
  * Deletes the expired rows of {@code p2p_run} on a thread of its own: at the start, so that short-lived pods do it too,
- * and then once an hour. The thread is never interrupted, because that would close the file of an embedded H2.
+ * and then once an hour. The thread is never interrupted, because that would close the file of an embedded H2. Spring's
+ * lifecycle starts and stops it under the monitor, which that thread never takes.
  */
 public final class RunPruner implements SmartLifecycle {
 

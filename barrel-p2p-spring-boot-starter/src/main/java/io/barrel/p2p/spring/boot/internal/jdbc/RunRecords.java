@@ -18,7 +18,10 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
 
-/** Records the occurrences of methods with {@code exactlyOnce} in the table {@code p2p_run}. Any thread. */
+/**
+ * Records the occurrences of methods with {@code exactlyOnce} in the table {@code p2p_run}. Any thread may call it; it
+ * shares only a counter and a concurrent map. An {@link Entry} is confined to the thread of its run.
+ */
 public final class RunRecords implements MeterBinder {
 
     static final String LOGGER = "io.barrel.p2p.spring.boot.jdbc.RunRecords";

@@ -7,7 +7,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * Knows which defaults of the pool's sessions to override. Usually there are none, and asking once a minute takes fewer
  * statements than setting and restoring them per use. Sessions may differ, so a default that was once found unfit is
- * overridden from then on. Any thread.
+ * overridden from then on. Any thread may call it; its fields are volatile, and two threads may both make a check that
+ * is due.
  */
 final class SessionDefaults {
 

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds the tables in use that lack their keys, as during a restore. It checks at the start and once a minute, and
- * every few seconds while statements fail or a key is missing. Inserts have guards of their own. Any thread.
+ * every few seconds while statements fail or a key is missing. Inserts have guards of their own. Any thread may call
+ * it, and the periodic checks have a thread of their own. The results are in a concurrent map, and the monitor guards
+ * the scheduling against {@link #close}.
  */
 public final class TableKeys {
 

@@ -35,7 +35,9 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Empties the outbox, on a thread of its own: deletes the rows of this node once their entries are stored, and drains
- * the rows that others have left. Whatever fails, a row stays for the next drain of any node.
+ * the rows that others have left. Whatever fails, a row stays for the next drain of any node. Committing threads add
+ * rows to a concurrent map, and any thread reads the atomic and volatile status. The monitor guards the scheduling of
+ * tasks against a stop.
  */
 public final class OutboxRelay implements SmartLifecycle {
 

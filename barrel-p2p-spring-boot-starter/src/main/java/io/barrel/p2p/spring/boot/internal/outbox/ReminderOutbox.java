@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Writes changes of reminders to the outbox, in the transaction of the calling thread. Any thread. */
+/**
+ * Writes changes of reminders to the outbox, in the transaction of the calling thread. Any thread may call it; it
+ * shares only the concurrent set of logged reasons.
+ */
 public final class ReminderOutbox {
 
     static final String LOGGER = "io.barrel.p2p.spring.boot.schedule.P2pReminders";

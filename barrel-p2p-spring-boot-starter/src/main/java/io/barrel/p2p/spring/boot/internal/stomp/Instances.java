@@ -24,7 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Finds the other bridged instances of this application by a service, and sends to all of them. Thread-safe. */
+/**
+ * Finds the other bridged instances of this application by a service, and sends to all of them. Any thread may call it.
+ * The recipients are in a concurrent map, each with its own semaphore and an atomic flag for a gap.
+ */
 final class Instances {
 
     static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -13,7 +13,10 @@ import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.ChannelInterceptor;
 import org.springframework.messaging.support.MessageBuilder;
 
-/** The STOMP sessions of this instance, also anonymous ones. Intercepts the inbound channel first. Thread-safe. */
+/**
+ * The STOMP sessions of this instance, also anonymous ones. Intercepts the inbound channel first. Any thread may call
+ * it; the ids are in a concurrent set.
+ */
 final class LocalSessions implements ChannelInterceptor {
 
     private final Set<String> ids = ConcurrentHashMap.newKeySet();

@@ -9,8 +9,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Publishes the differences between the user registry and what this instance has announced. As no event travels,
- * none can be lost or reordered, and the instances converge as their registries do.
+ * Publishes the differences between the user registry and what this instance has announced. As no event travels, none
+ * can be lost or reordered, and the instances converge as their registries do. One thread of the bridge's poller
+ * publishes at a time. The threads that start and stop the application set the volatile flags, and the announced users
+ * are in a concurrent set.
  */
 final class Presence {
 

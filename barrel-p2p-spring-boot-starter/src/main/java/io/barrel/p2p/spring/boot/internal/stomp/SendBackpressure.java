@@ -4,8 +4,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Applies backpressure to the threads that send to one instance, because Spring gives them no future to wait for, and
- * a burst would overflow the node's queue. An instance that stops acknowledging delays them only once. Thread-safe.
+ * Applies backpressure to the threads that send to one instance, because Spring gives them no future to wait for, and a
+ * burst would overflow the node's queue. An instance that stops acknowledging delays them only once. Any thread may
+ * call it; a fair semaphore counts the bytes.
  */
 final class SendBackpressure {
 

@@ -26,7 +26,11 @@ import org.springframework.messaging.support.InterceptableChannel;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
 
-/** Attaches the bridge to Spring's simple broker, and runs it while the node runs. */
+/**
+ * Attaches the bridge to Spring's simple broker, and runs it while the node runs. Spring's lifecycle replaces the
+ * volatile list of what is running. The poller's threads and the {@code -handlers} threads look up the instances under
+ * the monitor of the {@link UserReplication}.
+ */
 public final class StompBridge implements SmartInitializingSingleton, SmartLifecycle {
 
     /** The instances are polled, because a slow listener of the application would delay their events. */

@@ -22,7 +22,8 @@ import org.springframework.messaging.simp.user.SimpUserRegistry;
 /**
  * Sends the sessions of local users to the other instances, and keeps theirs. Each side of a pair has a random epoch,
  * and begins a new one after any failure. A side that sees a new epoch drops its replica and sends everything again.
- * Otherwise only changed sessions travel, one request at a time. Thread-safe; nothing blocks.
+ * Otherwise only changed sessions travel, one request at a time. Any thread may call it, and nothing blocks. Its
+ * monitor guards all changes of the peers, whose users and sessions are in concurrent maps that are read without it.
  */
 final class UserReplication {
 

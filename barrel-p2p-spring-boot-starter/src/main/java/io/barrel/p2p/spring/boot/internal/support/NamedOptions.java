@@ -38,7 +38,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * Options for things the application names, such as maps: the properties {@code prefix.name.option}. Binding them to a
  * {@code Map} would lose names with dots and colons, and the case of environment variables. Each option comes from the
- * first property source that sets it. As a bean, it also warns of options that match nothing. Any thread.
+ * first property source that sets it. As a bean, it also warns of options that match nothing. Any thread may call it.
+ * Its monitor guards the first use of a name and the warnings; later uses read a concurrent map.
  *
  * @param <T> a record with one component of a simple type for each option
  */

@@ -9,7 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.springframework.util.ClassUtils;
 
-/** The transaction of the current thread. Works without spring-tx on the class path: then there is none. */
+/**
+ * The transaction of the current thread. Works without spring-tx on the class path: then there is none. Any thread may
+ * call it; it shares only the atomic time of the next warning.
+ */
 public final class Transactions {
 
     /** Spring reports an unknown outcome for a failed commit, and to a method that joins a finished transaction. */
