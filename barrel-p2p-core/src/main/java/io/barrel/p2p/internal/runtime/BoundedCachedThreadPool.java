@@ -55,8 +55,17 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
                 queue.add(task);
                 return;
             }
-            running++;
+            if (++running == maxThreads) {
+                // Under the lock, so that tasks are queued only behind a thread that has started.
+                start(task);
+                return;
+            }
         }
+        start(task);
+    }
+
+    /** Passes a task to a thread, which {@link #running} counts already. */
+    private void start(Runnable task) {
         try {
             threads.execute(() -> runFrom(task));
         } catch (RejectedExecutionException | OutOfMemoryError e) {

@@ -23,7 +23,9 @@ class BoundedCachedThreadPoolTests {
     private final CountDownLatch first = new CountDownLatch(1);
     private final CountDownLatch second = new CountDownLatch(1);
 
+    private volatile Runnable beforeNewThread = () -> {};
     private final BoundedCachedThreadPool pool = new BoundedCachedThreadPool(2, 2, task -> {
+        beforeNewThread.run();
         Thread thread = new Thread(task);
         thread.setUncaughtExceptionHandler((failed, failure) -> uncaught.add(failure));
         made.add(thread);
@@ -111,6 +113,32 @@ class BoundedCachedThreadPoolTests {
 
         assertThat(pool.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
         assertThat(ran).containsExactly("interrupted", "interrupted");
+    }
+
+    @Test
+    void taskThatComesWhileAllThreadsFailToStartIsNotStranded() {
+        Semaphore failing = new Semaphore(0);
+        beforeNewThread = () -> {
+            if (Thread.currentThread().getName().equals("failing")) {
+                failing.acquireUninterruptibly();
+                throw new OutOfMemoryError("of the test");
+            }
+        };
+        for (int i = 1; i <= 2; i++) {
+            int starting = i;
+            Thread caller = new Thread(() -> pool.execute(() -> ran.add("refused")), "failing");
+            caller.setUncaughtExceptionHandler((failed, failure) -> uncaught.add(failure));
+            caller.start();
+            await().until(() -> failing.getQueueLength() == starting);
+        }
+        Thread third = new Thread(() -> pool.execute(() -> ran.add("a")));
+        third.start();
+        await().until(() -> !third.isAlive() || third.getState() == Thread.State.BLOCKED);
+
+        failing.release(2);
+
+        await().until(() -> uncaught.size() == 2);
+        await().untilAsserted(() -> assertThat(ran).containsExactly("a"));
     }
 
     /** No later task could make up for a lost wake-up. */
