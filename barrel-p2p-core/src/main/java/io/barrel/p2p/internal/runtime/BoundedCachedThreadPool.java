@@ -68,7 +68,7 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
     private void start(Runnable task) {
         try {
             threads.execute(() -> runFrom(task));
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             synchronized (queue) {
                 running--;
             }

@@ -141,6 +141,22 @@ class BoundedCachedThreadPoolTests {
         await().untilAsserted(() -> assertThat(ran).containsExactly("a"));
     }
 
+    @Test
+    void failuresOfTheThreadFactoryDoNotUseUpThePool() {
+        beforeNewThread = () -> {
+            throw new IllegalStateException("of the test");
+        };
+        for (int i = 0; i < 2; i++) {
+            assertThatExceptionOfType(IllegalStateException.class)
+                    .isThrownBy(() -> pool.execute(() -> ran.add("refused")));
+        }
+        beforeNewThread = () -> {};
+
+        pool.execute(() -> ran.add("a"));
+
+        await().untilAsserted(() -> assertThat(ran).containsExactly("a"));
+    }
+
     /** No later task could make up for a lost wake-up. */
     @Test
     void noTaskIsLostWhileAThreadBecomesIdle() throws InterruptedException {
