@@ -146,12 +146,18 @@ final class HandlerDispatcher {
             return;
         }
         extraThreadPending = true;
-        // It keeps that thread: nothing would give it another one.
-        if (runNested(() -> run(next, Long.MAX_VALUE))) {
-            spareTasks.incrementAndGet();
-        } else {
-            extraThreadPending = false;
-            ready.add(next);
+        boolean started = false;
+        try {
+            // It keeps that thread: nothing would give it another one.
+            started = runNested(() -> run(next, Long.MAX_VALUE));
+        } finally {
+            // Also if no thread can be started, because the task of this mailbox spins until one of these happens.
+            if (started) {
+                spareTasks.incrementAndGet();
+            } else {
+                extraThreadPending = false;
+                ready.add(next);
+            }
         }
     }
 

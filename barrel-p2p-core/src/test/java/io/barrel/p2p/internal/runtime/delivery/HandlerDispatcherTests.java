@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
@@ -22,6 +23,7 @@ import io.barrel.p2p.internal.runtime.metrics.RequestStatistics;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Timeouts;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +45,7 @@ class HandlerDispatcherTests implements ExchangePorts {
     private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, new RecordingEffects<>(this::act));
     private final ApplicationMessages messages = new ApplicationMessages(
             new MessagingDependencies(
-                    MessagingConfig.DEFAULT,
+                    MessagingConfig.builder().handlerThreads(1).build(),
                     memory,
                     handlers,
                     thread,
@@ -157,6 +159,31 @@ class HandlerDispatcherTests implements ExchangePorts {
         receive(B, 1);
         runAll();
         assertThat(handled).containsExactly("a1", "a2", "a3", "a4", "a5", "b1", "a6");
+    }
+
+    @Test
+    void conversationForWhichNoExtraThreadStartsKeepsItsTurn() {
+        handle(1);
+        handlers.add("asking", message -> {
+            CompletableFuture<ByteBuffer> reply = messages.submit(B, "y", payload(1), Map.of(), true, 10_000);
+            loop.advance(0);
+            receiveRequest(B, "x", 1);
+            thread.withoutMemory = true;
+            handled.add(catchThrowable(messages::preventStarvation).getClass().getSimpleName());
+            thread.withoutMemory = false;
+            return reply;
+        });
+        receiveRequest(A, "asking", 0);
+
+        assertThat(CompletableFuture.runAsync(thread::runAll)).succeedsWithin(Timeouts.AWAIT_TIMEOUT);
+
+        assertThat(handled).containsExactly("OutOfMemoryError", "b1");
+    }
+
+    private void receiveRequest(NodeId from, String to, int depth) {
+        MessageFrame frame = new MessageFrame(
+                Kind.REQUEST, true, to, 1, 1, 0, 0, 0, 10_000, null, "", Map.of(), payload(1), "", depth, 0, 1, null);
+        messages.feed(new ExchangeInput.Received(from, frame));
     }
 
     @Override

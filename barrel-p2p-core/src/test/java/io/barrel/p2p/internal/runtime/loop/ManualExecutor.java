@@ -15,7 +15,7 @@ public final class ManualExecutor extends AbstractExecutorService {
     private boolean shutDown;
 
     /** Whether there is no memory for a thread. */
-    boolean withoutMemory;
+    public boolean withoutMemory;
 
     public void runAll() {
         for (Runnable task = held.poll(); task != null; task = held.poll()) {
