@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -39,7 +40,7 @@ final class HandlerDispatcher {
 
     private final HandlerRegistry handlers;
     private final HandlerInvoker invoker;
-    private final Executor executor;
+    private final ExecutorService executor;
     private final Executor nestedExecutor;
     private final Consumer<ExchangeInput> post;
     private final Loop loop;
@@ -375,6 +376,7 @@ final class HandlerDispatcher {
                 finished = handleEach(delivery, mailbox);
             } else if (!delivery.isCancelled()) {
                 response = invoker.invoke(delivery, delivery.message());
+                clearInterrupt();
             }
         } finally {
             if (finished) {
@@ -398,9 +400,17 @@ final class HandlerDispatcher {
             }
             mailbox.current = batch;
             callNext(batch);
+            clearInterrupt();
             handling.decrement();
         }
         return true;
+    }
+
+    /** An interrupt was meant for the handler that has returned, unless the node stops. */
+    private void clearInterrupt() {
+        if (Thread.interrupted() && executor.isShutdown()) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** A message for which there is no memory is lost, as if its handler had failed. */

@@ -186,6 +186,37 @@ class HandlerDispatcherTests implements ExchangePorts {
         messages.feed(new ExchangeInput.Received(from, frame));
     }
 
+    @Test
+    void interruptOfAHandlerDoesNotReachTheNextMessage() {
+        List<Boolean> interrupted = new ArrayList<>();
+        handlers.add("x", message -> {
+            interrupted.add(Thread.currentThread().isInterrupted());
+            Thread.currentThread().interrupt();
+            return CompletableFuture.completedFuture(message.payload());
+        });
+        receive(A, 2);
+        receiveTogether(B, 2);
+
+        runAll();
+
+        Thread.interrupted();
+        assertThat(interrupted).containsExactly(false, false, false, false);
+    }
+
+    @Test
+    void interruptOfAStopIsKept() {
+        handlers.add("x", message -> {
+            thread.shutdown();
+            Thread.currentThread().interrupt();
+            return CompletableFuture.completedFuture(message.payload());
+        });
+        receive(A, 1);
+
+        thread.runAll();
+
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
     @Override
     public int lanes() {
         return 1;
