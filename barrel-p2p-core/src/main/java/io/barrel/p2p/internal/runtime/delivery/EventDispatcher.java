@@ -94,7 +94,13 @@ public final class EventDispatcher {
     private <T> void deliver(Collection<Consumer<? super T>> to, T notification) {
         delivering = Thread.currentThread();
         try {
-            to.forEach(listener -> deliver(listener, notification));
+            for (Consumer<? super T> listener : to) {
+                deliver(listener, notification);
+                // An interrupt was meant for that listener, unless the node stops.
+                if (Thread.interrupted() && executor.isShutdown()) {
+                    Thread.currentThread().interrupt();
+                }
+            }
         } finally {
             delivering = null;
         }

@@ -46,6 +46,18 @@ class EventDispatcherTests {
     }
 
     @Test
+    void interruptOfAListenerDoesNotReachTheNext() {
+        List<Boolean> interrupted = new CopyOnWriteArrayList<>();
+        listeners.add(event -> Thread.currentThread().interrupt());
+        listeners.add(event -> interrupted.add(Thread.currentThread().isInterrupted()));
+
+        dispatcher.publish(event(1));
+
+        await().until(() -> !interrupted.isEmpty());
+        assertThat(interrupted).containsExactly(false);
+    }
+
+    @Test
     void eventThatOverflowsTheQueueIsDroppedAndCounted() {
         CountDownLatch stuck = new CountDownLatch(1);
         CountDownLatch entered = new CountDownLatch(1);
