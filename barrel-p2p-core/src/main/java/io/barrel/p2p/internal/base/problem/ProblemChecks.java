@@ -52,7 +52,7 @@ final class ProblemChecks {
             return;
         }
         try {
-            boolean running = table.isRunning();
+            boolean running = table.beginPoll();
             long now = table.now();
             Map<Problem.Key, Problem> found = new LinkedHashMap<>();
             checks.forEach(check -> check.run(now, all, found));

@@ -26,6 +26,9 @@ final class ProblemTable {
     private long skippedMillis;
     private boolean running;
 
+    /** How many polls have begun. They never overlap. */
+    private long polls;
+
     /** Lasts while it is raised, or has recent events, or a check finds it. */
     private static final class Entry {
         final Problem.Key key;
@@ -38,6 +41,10 @@ final class ProblemTable {
         LongFunction<Problem> describeEvents;
 
         boolean found;
+
+        /** The latest poll that had begun when it was reported as found, and whose checks may have missed it. */
+        long foundInPoll;
+
         long events;
         long lastEventAt;
 
@@ -76,7 +83,9 @@ final class ProblemTable {
         log.node = node;
     }
 
-    synchronized boolean isRunning() {
+    /** The checks are about to run. Returns whether the node runs. */
+    synchronized boolean beginPoll() {
+        polls++;
         return running;
     }
 
@@ -97,7 +106,10 @@ final class ProblemTable {
     }
 
     synchronized void found(Problem problem) {
-        putFound(problem).ifPresent(this::logIfDue);
+        putFound(problem).ifPresent(entry -> {
+            entry.foundInPoll = polls;
+            logIfDue(entry);
+        });
     }
 
     private Optional<Entry> putFound(Problem problem) {
@@ -139,7 +151,7 @@ final class ProblemTable {
             return;
         }
         for (Entry entry : entries()) {
-            entry.found = found.containsKey(entry.key);
+            entry.found = found.containsKey(entry.key) || entry.foundInPoll == polls;
             if (now() - entry.lastEventAt >= Problems.QUIET_PERIOD.toMillis()) {
                 entry.describeEvents = null;
             } else if (entry.describeEvents != null) {

@@ -100,6 +100,27 @@ class ProblemsTests {
     }
 
     @Test
+    void problemThatIsFoundDuringAPollOutlastsThatPoll() {
+        problems.check(found::stream);
+        problems.check(() -> {
+            if (now == 0) {
+                // As another thread does, after the first check has found nothing.
+                found.add(WARNING);
+                problems.found(WARNING);
+            }
+            return Stream.empty();
+        });
+
+        pollAfter(0);
+        pollAfter(3);
+        assertThat(lines()).containsExactly(BEGUN);
+
+        found.clear();
+        pollAfter(3);
+        assertThat(lines()).containsExactly(BEGUN, ENDED);
+    }
+
+    @Test
     void problemLastsWhileAnyOfItsSourcesHasIt() {
         found.add(WARNING);
         problems.check(found::stream);
