@@ -47,7 +47,7 @@ final class Supervisor implements Consumer<Throwable> {
     private volatile @Nullable Throwable cause;
     private volatile long timeMillis;
     private volatile boolean permanent;
-    private boolean closed;
+    private volatile boolean closed;
 
     /**
      * For one run of a node.
@@ -67,6 +67,9 @@ final class Supervisor implements Consumer<Throwable> {
      */
     @Override
     public synchronized void accept(Throwable failure) {
+        if (closed) {
+            return;
+        }
         for (long attempt = 1; !closed; attempt++) {
             try {
                 timeMillis = System.currentTimeMillis();
@@ -76,10 +79,13 @@ final class Supervisor implements Consumer<Throwable> {
                 }
                 thread.start();
                 closed = true;
+                return;
             } catch (OutOfMemoryError again) {
                 LockSupport.parkNanos(RETRY_PAUSE_NANOS);
             }
         }
+        // The application has stopped it meanwhile.
+        permanent = true;
     }
 
     private void logWait() {
@@ -89,8 +95,8 @@ final class Supervisor implements Consumer<Throwable> {
                         failure().orElseThrow());
     }
 
-    /** The node is stopping anyway: further errors are ignored. */
-    synchronized void close() {
+    /** The node is stopping anyway: further errors are ignored, and the wait for a thread ends. Never blocks. */
+    void close() {
         closed = true;
     }
 
