@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cached thread pool with a bound on concurrent tasks, and a bounded queue for the others. Unlike a fixed pool, it
- * starts a thread only if none is idle, and uses the last busy one, whose stack is still in the CPU cache. Any thread.
+ * starts a thread only if none is idle, and uses the last busy one, whose stack is still in the CPU cache. Any thread
+ * may call it; the monitor of the queue guards the queue and the number of threads in use.
  */
 final class BoundedCachedThreadPool extends AbstractExecutorService {
 

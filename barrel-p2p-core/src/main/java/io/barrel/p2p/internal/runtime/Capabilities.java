@@ -71,7 +71,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A node's whole API, as one {@link Capability}: creates the clients and passes each call on to them. */
+/**
+ * A node's whole API, as one {@link Capability}: creates the clients and passes each call on to them. Any thread may
+ * call it; its fields are final, and each client guards its own state.
+ */
 public final class Capabilities implements Capability {
 
     public final Membership membership;

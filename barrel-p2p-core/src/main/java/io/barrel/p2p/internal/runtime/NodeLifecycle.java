@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and stops a node, and takes its {@link Capabilities} through their life cycle. Any thread. */
+/**
+ * Starts and stops a node, and takes its {@link Capabilities} through their life cycle. Any thread may call it. Its
+ * monitor is held for a whole start or stop, and the volatile engine is read without it.
+ */
 public final class NodeLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.NodeLifecycle");

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits restarts per period, like the restart intensity of an OTP supervisor, to detect a defect that recurs. Any
- * thread.
+ * Limits restarts per period, like the restart intensity of an OTP supervisor, to detect a defect that recurs. The
+ * thread of each {@link Supervisor} calls it; its monitor guards the times.
  */
 final class RestartLimit {
 

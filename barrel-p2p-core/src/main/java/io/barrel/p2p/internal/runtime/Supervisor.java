@@ -24,7 +24,9 @@ import org.slf4j.LoggerFactory;
  *   <li>after anything else, within the {@link RestartLimit}.
  * </ul>
  *
- * <p>Created at startup with its thread and classes: there may be no memory for them later, or no jar. Any thread.
+ * <p>Created at startup with its thread and classes: there may be no memory for them later, or no jar. Any thread may
+ * call it. Its monitor admits one failure at a time, and its fields are volatile, so that neither a stop nor a reader
+ * waits for that monitor.
  */
 final class Supervisor implements Consumer<Throwable> {
 

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A recurring task that waits in its executor at most once, so that it cannot fill the queue of a thread that hangs.
- * Any thread.
+ * Any thread may submit it; an atomic flag says whether it waits.
  */
 public final class CoalescingTask {
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks after a delay, on a thread that exists only on demand. Replaces {@code CompletableFuture.delayedExecutor}
- * and {@code orTimeout}, whose thread never ends and pins its first user's class loader. Thread-safe.
+ * and {@code orTimeout}, whose thread never ends and pins its first user's class loader. Any thread may call it; its
+ * monitor guards the executor.
  */
 public final class DelayScheduler {
 

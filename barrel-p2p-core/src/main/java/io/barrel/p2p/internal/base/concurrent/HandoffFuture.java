@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A future whose completion can be handed off to the thread that is blocked on it, provided the application has added
- * no dependent stages. That saves waking an intermediate thread.
+ * no dependent stages. That saves waking an intermediate thread. Any thread may complete it or wait for it; the waiter
+ * and the completion meet in one field, by compare-and-set.
  */
 public class HandoffFuture<T> extends CompletableFuture<T> {
 

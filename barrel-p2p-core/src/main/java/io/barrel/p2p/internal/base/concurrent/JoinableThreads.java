@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A thread factory that can wait for its threads to end. An executor reports its termination while its last thread is
- * still alive, and a servlet container reports such a thread as a leak. Thread-safe.
+ * still alive, and a servlet container reports such a thread as a leak. Any thread may call it; the set of threads is
+ * guarded by its own monitor.
  */
 public final class JoinableThreads implements ThreadFactory {
 

@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/** Explains why a call fails while the node does not run, and logs it. Thread-safe. */
+/**
+ * Explains why a call fails while the node does not run, and logs it. Any thread may call it; its state is a volatile
+ * flag and a concurrent set.
+ */
 public final class NotRunning {
 
     /** Max distinct lines that are logged, so that no program fills the log. */

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Direct buffers for the content of frames, which a stream can take without a copy. They are allocated lazily and
- * reused. Only the garbage collector frees them, so none is freed while a thread still reads it. Any thread.
+ * reused. Only the garbage collector frees them, so none is freed while a thread still reads it. Any thread may call
+ * it; each size of buffer has its own monitor.
  *
  * <p>Netty's pool is not used, because state machines must not know Netty, and it frees memory explicitly. A buffer is
  * reused only after the stream has released it too, or a peer that acknowledges early could receive messages for other

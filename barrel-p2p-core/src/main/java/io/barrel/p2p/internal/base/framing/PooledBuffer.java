@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A reference-counted lease of a buffer of a {@link BufferPool}, with headroom for a header before its content. The
- * memory returns to the pool with the last release, and views of it must not be used from then on.
+ * memory returns to the pool with the last release, and views of it must not be used from then on. Any thread may
+ * change the atomic count. One thread sets the content, and from then on only the loop uses the other fields.
  */
 public final class PooledBuffer {
 

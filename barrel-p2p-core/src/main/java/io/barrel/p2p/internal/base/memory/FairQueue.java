@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that serves the owners of its elements round-robin: however many elements one owner has, the first of
- * another waits for only one of them. FIFO for each owner. Any thread.
+ * A queue that serves the owners of its elements round-robin: however many elements one owner has, the first of another
+ * waits for only one of them. FIFO for each owner. Any thread may call it; its monitor guards the elements.
  */
 public final class FairQueue<T> {
 

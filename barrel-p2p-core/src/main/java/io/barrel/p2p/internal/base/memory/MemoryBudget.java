@@ -2,7 +2,10 @@ package io.barrel.p2p.internal.base.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A limit on the bytes of one kind of content. What is reserved must be released. Any thread; never blocks. */
+/**
+ * A limit on the bytes of one kind of content. What is reserved must be released. Any thread may call it; its counters
+ * are atomic, so it never blocks.
+ */
 public final class MemoryBudget {
 
     /** One of several that share a budget may have this many times what it leaves to the others. */

@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Counts the failures that nobody may be waiting for, and makes problems of them: calls whose stage applications
- * commonly ignore, and messages that this node drops. Any thread.
+ * commonly ignore, and messages that this node drops. Any thread may call it; its state is in concurrent collections
+ * and a volatile flag.
  */
 public final class FailureReporter {
 

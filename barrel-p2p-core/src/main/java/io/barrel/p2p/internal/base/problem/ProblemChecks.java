@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Runs the checks of a node, and puts what outlasts its grace period into the table. Any thread. */
+/**
+ * Runs the checks of a node, and puts what outlasts its grace period into the table. Any thread may call it. A lock
+ * admits one poll at a time and guards the results of the checks; only the grace periods are reset without it.
+ */
 final class ProblemChecks {
 
     /** How long a poll waits for another one, so that a check that hangs does not block the endpoint too. */

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps payloads and values out of the log. The exceptions of converters quote what they could not convert, in forms
- * that nobody can know, so their messages are dropped whole. Any thread.
+ * that nobody can know, so their messages are dropped whole. Any thread may call it; its only state is an atomic
+ * counter.
  */
 public final class Redaction {
 

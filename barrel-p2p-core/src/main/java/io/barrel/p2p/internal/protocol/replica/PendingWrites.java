@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides read-your-writes: the writes of each thread that the loop has not applied yet, so that the thread sees them
- * without waiting. Bounded by the limit on pending commands. Any thread.
+ * without waiting. Bounded by the limit on pending commands. Any thread may call it; the writes of one thread to one
+ * map or topic have their own monitor.
  *
  * @param <K> the keys of a map or topic
  * @param <V> their values

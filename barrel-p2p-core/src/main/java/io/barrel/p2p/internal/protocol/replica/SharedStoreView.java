@@ -6,7 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** What a node knows of its {@link SharedStore}, over all its runs. The loop writes it; any thread may read it. */
+/**
+ * What a node knows of its {@link SharedStore}, over all its runs. The loop writes its volatile fields and concurrent
+ * collections; any thread may read them.
+ */
 public final class SharedStoreView {
 
     private final Map<String, StoreCheckpoint> checkpoints = new ConcurrentHashMap<>();

@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a durable replica. The loop writes it; any thread may read it. */
+/** The state of a durable replica. The loop writes its volatile fields; any thread may read them. */
 public final class SyncView {
 
     /** The phase of the synchronization of a replica, in ascending order. */

@@ -7,7 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An inbound message for a handler, or a {@link Batch} of them. Compared by identity. */
+/**
+ * An inbound message for a handler, or a {@link Batch} of them. Compared by identity. The loop owns it, except for the
+ * progress through a batch, which belongs to the {@code -handlers} thread that has begun it; the monitor of the
+ * {@link OrderingGate} passes that on. What both sides change while a handler runs is volatile.
+ */
 public final class Delivery {
 
     private static final int SMALL_BYTES = 512;

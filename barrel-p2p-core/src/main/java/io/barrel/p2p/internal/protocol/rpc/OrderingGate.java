@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which messages of a conversation may be handled now: one in order, plus nested calls out of order, as long
- * as all handlers that began earlier are awaiting replies. Any thread.
+ * Decides which messages of a conversation may be handled now: one in order, plus nested calls out of order, as long as
+ * all handlers that began earlier are awaiting replies. The loop and the threads of handlers call it; its monitor
+ * guards its state.
  */
 final class OrderingGate {
 

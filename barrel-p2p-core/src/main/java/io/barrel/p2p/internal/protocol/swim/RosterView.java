@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roster as other threads read it. The loop writes it one member at a time, so a change costs no more in a large
- * cluster than in a small one. A reader sees the current state of each member, or the one of a moment ago.
+ * cluster than in a small one. A reader sees the current state of each member, or the one of a moment ago. The members
+ * are in a concurrent map, and the suspicions are guarded by their own monitor.
  */
 public final class RosterView implements Roster {
 

@@ -30,7 +30,11 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the messaging API to the protocol: submits outbound messages, and dispatches inbound ones to handlers. */
+/**
+ * Connects the messaging API to the protocol: submits outbound messages, and dispatches inbound ones to handlers. Any
+ * thread may submit a message, which reaches the loop through the {@link LoopCallQueue}. The loop calls the effects,
+ * and writes the volatile utilization that any thread reads.
+ */
 public final class ApplicationMessages implements MessagingPort, MessageEffects {
 
     /** How many messages may be in flight. */

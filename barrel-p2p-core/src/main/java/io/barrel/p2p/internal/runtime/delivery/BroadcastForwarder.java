@@ -30,7 +30,8 @@ import java.util.function.Consumer;
 
 /**
  * Has members forward the broadcasts of a node that has left the overlay but still drains requests, and forwards those
- * of other such nodes. A broadcast keeps its id and origin, so nobody delivers it twice. Any thread.
+ * of other such nodes. A broadcast keeps its id and origin, so nobody delivers it twice. Any thread may call it; the
+ * pending broadcasts are in a concurrent set.
  */
 public final class BroadcastForwarder {
 

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Delivers events to listeners, in order, on its own executor. The queue is bounded. Events that do not fit are dropped
- * and counted, so that a blocked listener causes no other harm than lost events.
+ * and counted, so that a blocked listener causes no other harm than lost events. Any thread may queue an event, and the
+ * one {@code -events} thread calls the listeners; they share the queue of the executor and a volatile field.
  */
 public final class EventDispatcher {
 

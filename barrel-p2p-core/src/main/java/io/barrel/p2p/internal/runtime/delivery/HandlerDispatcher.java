@@ -25,8 +25,9 @@ import org.slf4j.event.Level;
 
 /**
  * Dispatches inbound messages to handlers, with a mailbox per conversation. The messages of one conversation run
- * sequentially, unless the handler is unordered; conversations run concurrently. The messaging protocol bounds how
- * many are queued.
+ * sequentially, unless the handler is unordered; conversations run concurrently. The messaging protocol bounds how many
+ * are queued. The loop fills the mailboxes and alone keeps the map of them. One {@code -handlers} or {@code -beside}
+ * thread at a time drains a mailbox, which it takes from the synchronized queue of those that are ready.
  */
 final class HandlerDispatcher {
 

@@ -22,7 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Invokes message handlers, and converts their results and exceptions into responses. Any thread. */
+/**
+ * Invokes message handlers, and converts their results and exceptions into responses. The {@code -handlers} and
+ * {@code -beside} threads invoke them, and the loop reports dropped messages. Any thread may complete a reply, whose
+ * monitor decides who passes it on.
+ */
 final class HandlerInvoker {
 
     // The documented name of the logger.

@@ -19,7 +19,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A batch of small one-way messages to one address. Threads append to it until the loop seals and sends it. */
+/**
+ * A batch of small one-way messages to one address. Threads append to it until the loop seals and sends it. They append
+ * under its monitor, which the loop never takes: it seals the batch by swapping the atomic reference to the last
+ * message.
+ */
 final class OneWayBatch extends LoopTask {
 
     /** Sentinel in place of the last message once the batch is sealed. */

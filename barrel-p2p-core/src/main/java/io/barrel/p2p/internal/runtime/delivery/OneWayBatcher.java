@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Batches small one-way messages to the same address until the loop picks them up. Any thread; never blocks. */
+/**
+ * Batches small one-way messages to the same address until the loop picks them up. Any thread may call it, and never
+ * waits for the loop; the open batches are in an atomic array.
+ */
 final class OneWayBatcher {
 
     /** Number of slots for open batches; addresses may share a slot. */

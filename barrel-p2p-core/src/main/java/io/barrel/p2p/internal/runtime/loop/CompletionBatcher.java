@@ -10,8 +10,10 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Completes futures off the loop, because their dependent stages are application code. The completions caused by one
- * frame are batched, because waking a thread for each costs more than the completion. Every future is completed:
- * later if the executor is saturated or there is no memory for a thread, or on the calling thread after shutdown.
+ * frame are batched, because waking a thread for each costs more than the completion. Every future is completed: later
+ * if the executor is saturated or there is no memory for a thread, or on the calling thread after shutdown. The open
+ * batch is confined to the loop, and the {@code -replies} threads run the closed ones. Any thread may add to the
+ * concurrent queue of rejected batches.
  */
 public final class CompletionBatcher {
 

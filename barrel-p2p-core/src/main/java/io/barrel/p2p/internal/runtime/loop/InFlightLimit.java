@@ -4,7 +4,10 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds the in-flight operations of one kind, by count and by bytes. Any thread. */
+/**
+ * Bounds the in-flight operations of one kind, by count and by bytes. Any thread may call it; a semaphore and atomic
+ * budgets do the counting.
+ */
 public final class InFlightLimit {
 
     private final String description;

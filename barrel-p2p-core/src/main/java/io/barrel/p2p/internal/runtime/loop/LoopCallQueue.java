@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of calls from other threads to the loop. The loop drains it in batches, so that many tasks need only one
- * wake-up. Futures are completed off the loop. Every future completes, also when the node stops.
+ * wake-up. Futures are completed off the loop. Every future completes, also when the node stops. Any thread adds to the
+ * concurrent queue. The list of started tasks is confined to the loop, and after its end to the thread that stops the
+ * node.
  */
 public final class LoopCallQueue {
 

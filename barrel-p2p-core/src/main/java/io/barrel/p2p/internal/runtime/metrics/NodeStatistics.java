@@ -33,7 +33,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/** The counters of a node; kept over its restarts. Any thread. */
+/**
+ * The counters of a node; kept over its restarts. Any thread may count and read; the counters are adders, in maps that
+ * never change.
+ */
 public final class NodeStatistics {
 
     final LongAdder peersUp = new LongAdder();

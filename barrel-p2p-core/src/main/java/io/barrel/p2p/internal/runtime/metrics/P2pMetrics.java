@@ -23,7 +23,10 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
-/** The meters of a node (docs/reference/metrics.md). Tags are bounded: never a peer, an address or a key. */
+/**
+ * The meters of a node (docs/reference/metrics.md). Tags are bounded: never a peer, an address or a key. Any thread may
+ * bind and read them; it has no mutable state of its own.
+ */
 public final class P2pMetrics implements MeterBinder {
 
     private static final String PREFIX = "barrel.p2p.";

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the results of messages and requests. Any thread. */
+/** Reports the results of messages and requests. Any thread may call it; the listeners are in a copy-on-write list. */
 public final class RequestStatistics {
 
     private final List<RequestTimers> listeners = new CopyOnWriteArrayList<>();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How long messages and requests took: a timer per kind and outcome, registered by the first of them. The timers are
- * kept here, because the registry needs several new objects to find one, per message and on the loop. Any thread.
+ * kept here, because the registry needs several new objects to find one, per message and on the loop. Any thread may
+ * call it; the timers are in concurrent maps.
  */
 final class RequestTimers {
 

@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** The counts of the application's streams; kept over restarts of the node. Any thread. */
+/**
+ * The counts of the application's streams; kept over restarts of the node. Any thread may call it; the counters are
+ * atomic.
+ */
 public final class StreamStatistics {
 
     private final AtomicInteger open = new AtomicInteger();

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The groups as seen by other threads. The loop writes it; reading a group is one lookup in a map. */
+/** The groups as seen by other threads. The loop writes it; reading a group is one lookup in a concurrent map. */
 public final class ClaimView {
 
     private final Map<String, GroupView> groups = new ConcurrentHashMap<>();

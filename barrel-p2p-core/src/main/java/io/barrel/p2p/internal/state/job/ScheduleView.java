@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The jobs as seen by other threads. The loop writes it. */
+/** The jobs as seen by other threads. The loop writes its concurrent map. */
 public final class ScheduleView {
 
     private final Map<String, ScheduleEntry> jobs = new ConcurrentHashMap<>();

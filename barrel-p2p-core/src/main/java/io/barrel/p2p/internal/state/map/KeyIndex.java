@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * Groups the serialized keys of one map by the key that they deserialize to. The loop only notes which keys come and
  * go. The next reader deserializes them, because a format is user code. Its size is proportional to that of the map.
+ * Readers update it under its monitor, which the loop never takes; a second lock guards the noted changes.
  */
 public final class KeyIndex {
 

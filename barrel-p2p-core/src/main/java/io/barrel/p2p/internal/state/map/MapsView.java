@@ -14,7 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The values of all maps that applications read. Written on the loop, read by any thread. */
+/**
+ * The values of all maps that applications read. The loop writes its concurrent maps under its monitor. Any thread
+ * reads them, and takes the monitor only to add an index or to count with pending writes.
+ */
 public final class MapsView {
 
     /** How many key formats of one map have an index. An application normally has one. */

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The reminders as seen by other threads. The loop writes it. */
+/** The reminders as seen by other threads. The loop writes its concurrent maps and its volatile flag. */
 public final class ReminderView {
 
     private final Map<String, Map<String, ScheduleEntry>> topics = new ConcurrentHashMap<>();

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 
 /**
  * The revocations that a node holds, and the names and keys that they bar on it. Those that the node issued itself and
- * those of its revokers count, unless an operator lifted them. It never bars the node itself. No I/O; safe for use by
- * any thread, and reading whether a name is barred takes no lock.
+ * those of its revokers count, unless an operator lifted them. It never bars the node itself. No I/O. Any thread may
+ * call it: its monitor guards the revocations, and reading whether a name is barred takes no lock.
  */
 public final class RevocationRegistry implements RevocationCheck {
 

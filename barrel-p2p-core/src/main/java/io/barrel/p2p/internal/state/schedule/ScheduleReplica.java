@@ -70,7 +70,8 @@ import org.jspecify.annotations.Nullable;
  * Replicates jobs, reminders and their state to every node (docs/contributing/protocol.md, Schedules). The node that
  * holds the seat of a job or a reminder runs it.
  *
- * <p>{@link #view} may be called from any thread, everything else only on the loop.
+ * <p>It is confined to the loop, except for the methods that say "any thread". They read views, the clock and a
+ * volatile field.
  */
 public final class ScheduleReplica implements DurableState {
 

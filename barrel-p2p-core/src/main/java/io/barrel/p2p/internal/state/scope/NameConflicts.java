@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The {@linkplain NameConflict conflicts} that a node has found. Any thread. */
+/**
+ * The {@linkplain NameConflict conflicts} that a node has found. The loop reports them and any thread lists them, under
+ * its monitor.
+ */
 public final class NameConflicts {
 
     /** Further conflicts are not kept: the fix is the same for all. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The services that live members offer, as any thread reads them: a list for each service, which is replaced when it
- * changes, so that a lookup costs no more than one map access. The loop writes it.
+ * changes, so that a lookup costs no more than one map access. The loop writes its concurrent map.
  */
 public final class ServiceView {
 

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the replicated entries of one topic, by name. On the loop, except for {@link #all}. */
+/**
+ * Reads and writes the replicated entries of one topic, by name. On the loop, except for {@link #all}, which is a
+ * concurrent map.
+ */
 public final class ScheduleEntryTable {
 
     /**
