@@ -66,7 +66,8 @@ public final class Claims implements Capability {
      *
      * @param fit whether the application can do the work, asked every few seconds; null if it always can
      */
-    public void join(String group, ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {
+    public synchronized void join(
+            String group, ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {
         Joined participation = new Joined(options, fit, listener, new AtomicInteger());
         joined.put(group, participation);
         enter(group, participation);
@@ -77,13 +78,13 @@ public final class Claims implements Capability {
     }
 
     /** Leaves a group, and does not enter it again when the node restarts. */
-    public CompletableFuture<Void> quit(String group) {
+    public synchronized CompletableFuture<Void> quit(String group) {
         joined.remove(group);
         return pause(group);
     }
 
     /** As {@link #quit(String)}, unless the group was joined again with another listener. */
-    public CompletableFuture<Void> quit(String group, SeatListener listener) {
+    public synchronized CompletableFuture<Void> quit(String group, SeatListener listener) {
         Joined participation = joined.get(group);
         return participation != null && participation.listener().equals(listener) && joined.remove(group, participation)
                 ? pause(group)
@@ -226,7 +227,7 @@ public final class Claims implements Capability {
     }
 
     @Override
-    public void onStarted() {
+    public synchronized void onStarted() {
         live = running.get()
                 .map(node -> new RunningNode(
                         node, node.state(ClaimReplica.NAME, ClaimReplica.class).view()))

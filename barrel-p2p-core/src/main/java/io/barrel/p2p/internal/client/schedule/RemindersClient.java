@@ -348,13 +348,17 @@ public final class RemindersClient implements Reminders, Capability {
             return () -> {};
         }
         TopicHandler handled = new TopicHandler(handler, options);
-        if (topics.putIfAbsent(topic, handled) != null) {
-            throw new IllegalArgumentException("This node already handles the topic " + topic);
+        synchronized (topics) {
+            if (topics.putIfAbsent(topic, handled) != null) {
+                throw new IllegalArgumentException("This node already handles the topic " + topic);
+            }
+            announce(topic, handled);
         }
-        announce(topic, handled);
         return () -> {
-            if (topics.remove(topic, handled)) {
-                submit(new ReminderCommand.Quit(topic));
+            synchronized (topics) {
+                if (topics.remove(topic, handled)) {
+                    submit(new ReminderCommand.Quit(topic));
+                }
             }
         };
     }
@@ -421,7 +425,7 @@ public final class RemindersClient implements Reminders, Capability {
     @Override
     public void onStarted() {
         pending.clear();
-        topics.forEach(this::announce);
+        announceAll();
     }
 
     @Override
@@ -443,7 +447,13 @@ public final class RemindersClient implements Reminders, Capability {
     /** The node learns of all handlers. */
     public void resumeHandlers() {
         paused = false;
-        topics.forEach(this::announce);
+        announceAll();
+    }
+
+    private void announceAll() {
+        synchronized (topics) {
+            topics.forEach(this::announce);
+        }
     }
 
     private void announce(String topic, TopicHandler handled) {

@@ -72,7 +72,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private final ActiveRuns activeRuns = ActiveRuns.ofJobs();
     private final RunMeters meters;
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
-    private final Object limitLock = new Object();
+    private final Object registrations = new Object();
     private RunLimit limit = RunLimit.NONE;
     private volatile Consumer<Problem> onProblem = problem -> {};
     private volatile Consumer<RunSkipped> onSkipped = run -> {};
@@ -108,10 +108,12 @@ public final class SchedulesClient implements Schedules, Capability {
         if (jobs.size() >= MAX_JOBS) {
             throw new IllegalArgumentException("A node has at most " + MAX_JOBS + " jobs");
         }
-        if (jobs.putIfAbsent(name, declared) != null) {
-            throw new IllegalArgumentException("This node already has a job " + name);
+        synchronized (registrations) {
+            if (jobs.putIfAbsent(name, declared) != null) {
+                throw new IllegalArgumentException("This node already has a job " + name);
+            }
+            submit(declared.declare());
         }
-        submit(declared.declare());
         return declared;
     }
 
@@ -121,8 +123,10 @@ public final class SchedulesClient implements Schedules, Capability {
         if (turnedOff.size() >= MAX_JOBS) {
             throw new IllegalArgumentException("A node turns off at most " + MAX_JOBS + " jobs");
         }
-        turnedOff.add(name);
-        submit(new ScheduleCommand.TurnOff(name, true));
+        synchronized (registrations) {
+            turnedOff.add(name);
+            submit(new ScheduleCommand.TurnOff(name, true));
+        }
         return new ScheduledJob() {
             @Override
             public String name() {
@@ -131,8 +135,10 @@ public final class SchedulesClient implements Schedules, Capability {
 
             @Override
             public void close() {
-                if (turnedOff.remove(name)) {
-                    submit(new ScheduleCommand.TurnOff(name, false));
+                synchronized (registrations) {
+                    if (turnedOff.remove(name)) {
+                        submit(new ScheduleCommand.TurnOff(name, false));
+                    }
                 }
             }
         };
@@ -177,8 +183,10 @@ public final class SchedulesClient implements Schedules, Capability {
     }
 
     private void withdraw(DeclaredJob job) {
-        if (jobs.remove(job.name(), job)) {
-            submit(new ScheduleCommand.Withdraw(job.name()));
+        synchronized (registrations) {
+            if (jobs.remove(job.name(), job)) {
+                submit(new ScheduleCommand.Withdraw(job.name()));
+            }
         }
     }
 
@@ -269,7 +277,7 @@ public final class SchedulesClient implements Schedules, Capability {
 
     /** Replaces the limit for jobs and reminders, also for later starts of the node. */
     public void limitRuns(RunLimit newLimit) {
-        synchronized (limitLock) {
+        synchronized (registrations) {
             limit = newLimit;
             submit(new ScheduleCommand.Limit(newLimit));
         }
@@ -300,13 +308,13 @@ public final class SchedulesClient implements Schedules, Capability {
 
     @Override
     public void onStarted() {
-        synchronized (limitLock) {
+        synchronized (registrations) {
             if (!limit.equals(RunLimit.NONE)) {
                 limitRuns(limit);
             }
+            jobs.values().forEach(job -> submit(job.declare()));
+            turnedOff.forEach(name -> submit(new ScheduleCommand.TurnOff(name, true)));
         }
-        jobs.values().forEach(job -> submit(job.declare()));
-        turnedOff.forEach(name -> submit(new ScheduleCommand.TurnOff(name, true)));
     }
 
     /** A test kit has set the wall clock forward, to skip time in which nothing happens. */

@@ -96,7 +96,9 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
     @Override
     public void onStarted() {
         startedNanos = nanos.getAsLong();
-        offered.forEach(this::offer);
+        synchronized (offered) {
+            offered.forEach(this::offer);
+        }
     }
 
     @Override
@@ -140,8 +142,10 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
         return () -> {
             // Only once: before a second call, other code may have registered the service again.
             if (closed.compareAndSet(false, true)) {
-                offered.remove(service);
-                withdraw(service);
+                synchronized (offered) {
+                    offered.remove(service);
+                    withdraw(service);
+                }
                 handling.close();
             }
         };

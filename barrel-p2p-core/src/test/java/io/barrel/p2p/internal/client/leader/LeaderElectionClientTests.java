@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.RacingNode;
 import io.barrel.p2p.internal.client.schedule.NoLeases;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.LeaderEvents;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -67,5 +70,16 @@ class LeaderElectionClientTests {
         listen();
         start();
         assertThat(notified).containsExactly(false);
+    }
+
+    @Test
+    void candidacyThatIsClosedWhileTheNodeStartsIsWithdrawn() {
+        RacingNode node = new RacingNode();
+        Claims starting = new Claims(node::ifRunning);
+        Candidacy candidacy = new LeaderElectionClient(starting, NoLeases.of(starting)).campaign("rollup");
+
+        node.race(ClaimCommand.Enter.class, starting::onStarted, candidacy::close);
+
+        assertThat(node.commands).last().isInstanceOf(ClaimCommand.Quit.class);
     }
 }

@@ -3,12 +3,16 @@ package io.barrel.p2p.internal.client.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.RacingNode;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
+import io.barrel.p2p.internal.state.reminder.ReminderCommand;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
 import io.barrel.p2p.internal.state.task.StubClaimPort;
 import io.barrel.p2p.internal.state.task.TaskDefinition;
@@ -27,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** What the application learns about its reminders. */
 class RemindersClientTests {
 
-    private static RemindersClient of(StubClaimPort node) {
+    private static RemindersClient of(ClaimPort node) {
         return new RemindersClient(
                 () -> Optional.of(node),
                 new Claims(() -> Optional.of(node)),
@@ -81,5 +85,27 @@ class RemindersClientTests {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> reminders.schedule("t", "a", Reminder.every(new Wordy("wordy:" + "x".repeat(495)))))
                 .withMessageContaining("500");
+    }
+
+    @Test
+    void handlerThatIsClosedWhileTheNodeStartsIsWithdrawn() {
+        RacingNode node = new RacingNode();
+        RemindersClient reminders = of(node);
+        Subscription handler = reminders.handle("t", occurrence -> {});
+
+        node.race(ReminderCommand.Handle.class, reminders::onStarted, handler::close);
+
+        assertThat(node.commands).last().isInstanceOf(ReminderCommand.Quit.class);
+    }
+
+    @Test
+    void topicThatIsHandledAgainWhileItsHandlerClosesIsHandled() {
+        RacingNode node = new RacingNode();
+        RemindersClient reminders = of(node);
+        Subscription handler = reminders.handle("t", occurrence -> {});
+
+        node.race(ReminderCommand.Quit.class, handler::close, () -> reminders.handle("t", occurrence -> {}));
+
+        assertThat(node.commands).last().isInstanceOf(ReminderCommand.Handle.class);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.RacingNode;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
@@ -77,5 +78,44 @@ class SchedulesClientTests {
         schedules.onStopped();
         threads.get(0).run();
         assertThat(schedules.retire(false)).as("without jobs and runs").isDone();
+    }
+
+    @Test
+    void jobThatIsClosedWhileTheNodeStartsIsWithdrawn() {
+        RacingNode node = new RacingNode();
+        SchedulesClient schedules = withoutJobs(node);
+        ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
+
+        node.race(ScheduleCommand.Declare.class, schedules::onStarted, job::close);
+
+        assertThat(node.commands).last().isInstanceOf(ScheduleCommand.Withdraw.class);
+    }
+
+    @Test
+    void jobThatIsScheduledAgainWhileItsPredecessorClosesIsDeclared() {
+        RacingNode node = new RacingNode();
+        SchedulesClient schedules = withoutJobs(node);
+        Recurrence everyMinute = Recurrence.every(Duration.ofMinutes(1));
+        ScheduledJob job = schedules.schedule("a", everyMinute, occurrence -> {});
+
+        node.race(ScheduleCommand.Withdraw.class, job::close, () -> schedules.schedule("a", everyMinute, run -> {}));
+
+        assertThat(node.commands).last().isInstanceOf(ScheduleCommand.Declare.class);
+    }
+
+    @Test
+    void jobThatIsTurnedOnWhileTheNodeStartsStaysOn() {
+        RacingNode node = new RacingNode();
+        SchedulesClient schedules = withoutJobs(node);
+        ScheduledJob off = schedules.turnOff("a");
+
+        node.race(ScheduleCommand.TurnOff.class, schedules::onStarted, off::close);
+
+        assertThat(node.commands).last().isEqualTo(new ScheduleCommand.TurnOff("a", false));
+    }
+
+    private static SchedulesClient withoutJobs(RacingNode node) {
+        Claims claims = new Claims(node::ifRunning);
+        return new SchedulesClient(node::ifRunning, claims, NoLeases.of(claims), NOT_RUNNING);
     }
 }

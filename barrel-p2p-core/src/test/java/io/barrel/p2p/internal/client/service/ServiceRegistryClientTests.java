@@ -2,11 +2,15 @@ package io.barrel.p2p.internal.client.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.client.RacingNode;
 import io.barrel.p2p.internal.client.ServicePort;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.service.ServiceRegistry;
@@ -30,10 +34,8 @@ class ServiceRegistryClientTests {
                         CompletableFuture.failedFuture(new IllegalStateException("too many changes"))));
     }
 
-    @Test
-    void serviceThatTheNodeDoesNotTakeIsLogged() {
-        ServicePort node = failing(ServicePort.class);
-        ServiceRegistry services = new ServiceRegistryClient(
+    private static ServiceRegistryClient of(ServicePort node) {
+        return new ServiceRegistryClient(
                 () -> Optional.of(node),
                 failing(Messaging.class),
                 new HandlerRegistry(),
@@ -42,10 +44,29 @@ class ServiceRegistryClientTests {
                 System::nanoTime,
                 task -> task,
                 new FailureReporter(new Problems(() -> 0)));
+    }
+
+    @Test
+    void serviceThatTheNodeDoesNotTakeIsLogged() {
+        ServiceRegistry services = of(failing(ServicePort.class));
         try (LogCapture log = new LogCapture("io.barrel.p2p.service.ServiceRegistryClient")) {
             services.register("prices", Map.of(), MessageHandler.consuming(message -> {}));
 
             assertThat(log.warnings()).containsExactly("The service prices is not offered: too many changes");
         }
+    }
+
+    @Test
+    void serviceThatIsClosedWhileTheNodeStartsIsWithdrawn() {
+        RacingNode node = new RacingNode();
+        ServiceRegistryClient services = of((ServicePort) Proxy.newProxyInstance(
+                ServicePort.class.getClassLoader(),
+                new Class<?>[] {ServicePort.class},
+                (proxy, submit, arguments) -> node.submit((StateCommand) arguments[0])));
+        Subscription service = services.register("prices", Map.of(), MessageHandler.consuming(message -> {}));
+
+        node.race(ServiceCommand.Offer.class, services::onStarted, service::close);
+
+        assertThat(node.commands).last().isInstanceOf(ServiceCommand.Withdraw.class);
     }
 }
