@@ -51,6 +51,8 @@ final class Campaign implements SeatListener {
     /** The same, but kept after its end. */
     private volatile @Nullable HeldLeadership latest;
 
+    private boolean withdrawn;
+
     /**
      * Creates a campaign without candidacies. {@code onCandidacyClosed} is called after each candidacy that closes, and
      * checks whether it was the last.
@@ -143,8 +145,14 @@ final class Campaign implements SeatListener {
         if (lease != null && held == null) {
             return;
         }
-        latest = new HeldLeadership(election, group, fence, held, claims);
-        leadership = latest;
+        synchronized (this) {
+            if (withdrawn) {
+                // The notice was on its way during the close, and none would end this leadership.
+                return;
+            }
+            latest = new HeldLeadership(election, group, fence, held, claims);
+            leadership = latest;
+        }
         vacancy.setLedHere(true);
         changed();
     }
@@ -217,6 +225,9 @@ final class Campaign implements SeatListener {
 
     /** The last candidacy is closed. */
     void withdraw() {
+        synchronized (this) {
+            withdrawn = true;
+        }
         end(LossReason.RESIGNED);
         if (lease != null) {
             lease.withdraw();

@@ -10,6 +10,7 @@ import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.LeaderEvents;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -81,5 +82,21 @@ class LeaderElectionClientTests {
         node.race(ClaimCommand.Enter.class, starting::onStarted, candidacy::close);
 
         assertThat(node.commands).last().isInstanceOf(ClaimCommand.Quit.class);
+    }
+
+    /** The loop has looked the campaign up before the close, and no notice reaches it after that. */
+    @Test
+    void seatThatIsGrantedWhileTheCandidacyClosesIsNoLeadership() {
+        claims.runEachOn(kind -> Runnable::run);
+        Campaign campaign = new Campaign(
+                "rollup", "group", CandidacyOptions.DEFAULT, false, claims, NoLeases.of(claims), Campaign::withdraw);
+        Candidacy candidacy = campaign.addCandidacy();
+        candidacy.listen((@Nullable Leadership leadership) -> notified.add(leadership != null));
+
+        candidacy.close();
+        campaign.onGranted(0, new Fence(1, NodeId.of("a@test")));
+
+        assertThat(candidacy.leadership()).isEmpty();
+        assertThat(notified).containsExactly(false);
     }
 }
