@@ -132,7 +132,14 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
 
     @Override
     public void onStarted() {
-        campaigns.values().forEach(Campaign::started);
+        allCampaigns().forEach(Campaign::started);
+    }
+
+    /** Includes one that is being created, and may have read whether the node runs before that changed. */
+    private List<Campaign> allCampaigns() {
+        synchronized (campaigns) {
+            return List.copyOf(campaigns.values());
+        }
     }
 
     @Override
@@ -145,7 +152,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
 
     @Override
     public void onStopped() {
-        campaigns.values().forEach(campaign -> campaign.end(LossReason.STOPPED));
+        allCampaigns().forEach(campaign -> campaign.end(LossReason.STOPPED));
     }
 
     /**

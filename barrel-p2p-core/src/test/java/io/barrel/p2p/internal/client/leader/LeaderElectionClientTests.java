@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.leader;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.Fence;
@@ -13,10 +14,15 @@ import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -98,5 +104,38 @@ class LeaderElectionClientTests {
 
         assertThat(candidacy.leadership()).isEmpty();
         assertThat(notified).containsExactly(false);
+    }
+
+    @Test
+    void candidacyThatBeginsWhileTheNodeStartsWaitsForALeader() {
+        assertThat(decidedIfOvertaken(false, LeaderElectionClient::onStarted)).isNotDone();
+    }
+
+    @Test
+    void candidacyThatBeginsWhileTheNodeStopsKeepsNobodyWaiting() {
+        assertThat(decidedIfOvertaken(true, LeaderElectionClient::onStopped)).isCompletedExceptionally();
+    }
+
+    /** The node starts or stops just after a new campaign has read whether it runs. */
+    private static CompletableFuture<Void> decidedIfOvertaken(boolean running, Consumer<LeaderElectionClient> change) {
+        RacingNode node = new RacingNode();
+        node.running = running;
+        AtomicReference<Runnable> afterRead = new AtomicReference<>(() -> {});
+        Claims changing = new Claims(() -> {
+            Optional<RacingNode> read = node.ifRunning();
+            afterRead.getAndSet(() -> {}).run();
+            return read;
+        });
+        LeaderElectionClient client = new LeaderElectionClient(changing, NoLeases.of(changing));
+        List<FutureTask<Boolean>> changes = new ArrayList<>();
+        afterRead.set(() -> changes.add(RacingNode.overtake(() -> {
+            node.running = !running;
+            change.accept(client);
+        })));
+
+        Candidacy candidacy = client.campaign("rollup");
+
+        assertThat(changes.get(0)).succeedsWithin(AWAIT_TIMEOUT);
+        return candidacy.decided(Duration.ofMinutes(1)).toCompletableFuture();
     }
 }
