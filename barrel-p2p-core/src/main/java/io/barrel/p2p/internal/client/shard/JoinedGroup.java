@@ -52,6 +52,8 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     /** Written under the lock of this object, which is never taken by a thread that holds a partition's lock. */
     private volatile State state = State.JOINED;
 
+    private boolean closed;
+
     /** The name of this node, from the first fence that it got. */
     private volatile @Nullable NodeId self;
 
@@ -113,9 +115,14 @@ final class JoinedGroup implements ShardGroup, SeatListener {
         return seat < partitions && localPartitions.get(seat).has(fence);
     }
 
-    /** The node starts. */
+    /** The node starts. A closed group whose listener has outlasted the stop is not joined again. */
+    @SuppressWarnings("FutureReturnValueIgnored") // quitting does not fail
     synchronized void started() {
-        state = State.JOINED;
+        if (closed) {
+            claims.quit(group, this);
+        } else {
+            state = State.JOINED;
+        }
         localPartitions.forEach(LocalPartition::clearFailure);
         released.clear();
         invoker.restart();
@@ -134,6 +141,9 @@ final class JoinedGroup implements ShardGroup, SeatListener {
 
     /** Gives up all partitions for good. Completes when the application has finished with them. */
     CompletableFuture<Void> quit() {
+        synchronized (this) {
+            closed = true;
+        }
         return releaseAll().thenCompose(done -> claims.quit(group, this));
     }
 

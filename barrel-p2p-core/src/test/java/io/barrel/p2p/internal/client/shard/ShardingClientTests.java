@@ -71,4 +71,19 @@ class ShardingClientTests {
         assertThat(calls).containsExactly("acquired", "releasing");
         assertThat(node.commands).last().isInstanceOf(ClaimCommand.Enter.class);
     }
+
+    @Test
+    void closedGroupWhoseListenerOutlastsARestartIsNotJoinedAgain() {
+        joinAndAcquire(new RecordingListener()).close();
+        assertThat(shards.onLeaving()).isNotDone();
+        node.commands.clear();
+
+        shards.onStarted();
+        claims.onStarted();
+        claims.onNotice(new SeatNotice.Granted(ShardEvents.NAMES.group("orders"), 0, new Fence(2, node.name())));
+        runTasks();
+
+        assertThat(calls).containsExactly("acquired", "lost");
+        assertThat(node.commands).noneMatch(ClaimCommand.Enter.class::isInstance);
+    }
 }
