@@ -41,9 +41,11 @@ final class DeferredServiceCalls {
 
     private final JoinableThreads threads = JoinableThreads.daemons("barrel-p2p-early-calls");
 
-    /** Its threads end some time after the node starts. One makes the calls, the others complete their results. */
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            THREADS, THREADS, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+    /** Makes the calls. No dependent stage runs on it, because that may wait for another deferred call. */
+    private final ThreadPoolExecutor poller = pool(1);
+
+    /** Completes the results of calls that end at once. */
+    private final ThreadPoolExecutor completions = pool(THREADS);
 
     private final Predicate<String> mayBeKnownSoon;
     private final LongSupplier nanos;
@@ -63,7 +65,14 @@ final class DeferredServiceCalls {
         this.mayBeKnownSoon = mayBeKnownSoon;
         this.nanos = nanos;
         this.withContext = withContext;
-        executor.allowCoreThreadTimeOut(true);
+    }
+
+    /** Its threads end some time after the node starts. */
+    private ThreadPoolExecutor pool(int size) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                size, size, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /**
@@ -102,9 +111,10 @@ final class DeferredServiceCalls {
 
     /** Waits at most a second until deferred calls have failed and the threads have ended. Called after the stop. */
     void awaitIdle() {
-        executor.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+        List<ThreadPoolExecutor> pools = List.of(poller, completions);
+        pools.forEach(pool -> pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS));
         threads.join(STOP_MILLIS);
-        executor.setKeepAliveTime(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+        pools.forEach(pool -> pool.setKeepAliveTime(IDLE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     private synchronized boolean add(DeferredCall<?> deferred) {
@@ -117,7 +127,7 @@ final class DeferredServiceCalls {
         bytes = sum;
         if (empty) {
             empty = false;
-            executor.execute(this::poll);
+            poller.execute(this::poll);
         }
         return true;
     }
@@ -147,7 +157,7 @@ final class DeferredServiceCalls {
         made.forEach(deferred -> bytes -= deferred.size);
         empty = waiting.isEmpty();
         if (!empty) {
-            executor.execute(this::poll);
+            poller.execute(this::poll);
         }
     }
 
@@ -196,11 +206,14 @@ final class DeferredServiceCalls {
                     made.cancel(true);
                 }
             });
-            if (made.isDone()) {
-                executor.execute(() -> Futures.relay(made, result));
-            } else {
-                Futures.relay(made, result);
-            }
+            Thread polling = Thread.currentThread();
+            made.whenComplete((value, failure) -> {
+                if (Thread.currentThread().equals(polling)) {
+                    completions.execute(() -> Futures.complete(result, value, failure));
+                } else {
+                    Futures.complete(result, value, failure);
+                }
+            });
         }
     }
 }

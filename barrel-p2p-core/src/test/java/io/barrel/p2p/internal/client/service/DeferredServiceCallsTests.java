@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,58 @@ class DeferredServiceCallsTests {
         assertThat(rest.toCompletableFuture())
                 .succeedsWithin(TIMEOUT)
                 .matches(left -> left.compareTo(Duration.ofHours(1)) > 0);
+    }
+
+    @Test
+    void callbacksThatBlockDoNotHoldUpOtherDeferredCalls() {
+        AtomicBoolean unknown = new AtomicBoolean(true);
+        AtomicBoolean lateUnknown = new AtomicBoolean(true);
+        DeferredServiceCalls calls = early(service -> service.equals("shop") ? unknown.get() : lateUnknown.get());
+        Semaphore callbacks = new Semaphore(0);
+        for (int i = 0; i < 4; i++) {
+            calls.call("shop", nothing(), TIMEOUT, (payload, left) -> CompletableFuture.completedStage(1))
+                    .thenRun(callbacks::acquireUninterruptibly);
+        }
+        CompletableFuture<Integer> made = new CompletableFuture<>();
+        calls.call("late", nothing(), Duration.ofHours(1), (payload, left) -> {
+            made.complete(1);
+            return made;
+        });
+        try {
+            unknown.set(false);
+            await().atMost(TIMEOUT).until(() -> callbacks.getQueueLength() == 4);
+
+            lateUnknown.set(false);
+
+            assertThat(made).succeedsWithin(TIMEOUT);
+        } finally {
+            callbacks.release(4);
+        }
+    }
+
+    @Test
+    void callbackOfACallThatIsAnsweredAtOnceDoesNotHoldUpTheNextCall() {
+        AtomicBoolean unknown = new AtomicBoolean(true);
+        DeferredServiceCalls calls = early(service -> unknown.get());
+        CompletableFuture<Integer> answeredMeanwhile = new CompletableFuture<>() {
+            @Override
+            public CompletableFuture<Integer> whenComplete(BiConsumer<? super Integer, ? super Throwable> action) {
+                complete(1);
+                return super.whenComplete(action);
+            }
+        };
+        Semaphore callback = new Semaphore(0);
+        calls.call("shop", nothing(), TIMEOUT, (payload, left) -> answeredMeanwhile)
+                .thenRun(callback::acquireUninterruptibly);
+        CompletionStage<Integer> next =
+                calls.call("shop", nothing(), TIMEOUT, (payload, left) -> CompletableFuture.completedStage(2));
+        try {
+            unknown.set(false);
+
+            assertThat(next.toCompletableFuture()).succeedsWithin(TIMEOUT);
+        } finally {
+            callback.release();
+        }
     }
 
     private static DeferredServiceCalls early(Predicate<String> mayBeKnownSoon) {
