@@ -106,9 +106,17 @@ public final class LeaseKeeper {
      * If all work is leased, defers a step until the shared store has this node's changes of jobs and reminders, or the
      * lease has ended: a successor would repeat a run that cannot be recorded. Any thread.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the store reports its failures
     public void afterStored(Runnable step) {
-        if (!leases.config().always() || !isHeld()) {
+        if (leases.config().always()) {
+            awaitStored(leases.atStopAtTheLatest(step));
+        } else {
+            step.run();
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the store reports its failures
+    private void awaitStored(Runnable step) {
+        if (!isHeld()) {
             step.run();
             return;
         }
@@ -116,7 +124,7 @@ public final class LeaseKeeper {
             if (failure == null) {
                 step.run();
             } else {
-                leases.schedule(FIRST_BACKOFF_MILLIS, () -> afterStored(step));
+                leases.schedule(FIRST_BACKOFF_MILLIS, () -> awaitStored(step));
             }
         });
     }

@@ -55,6 +55,9 @@ public final class Leases implements Capability {
     private final Map<LeaseRequest, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
 
+    /** The steps of {@link #atStopAtTheLatest} that have not run. */
+    private final Set<Runnable> deferred = ConcurrentHashMap.newKeySet();
+
     /** When the event of each unavailable lease was published, the oldest first. Guarded by itself. */
     private final Map<String, Long> reportedAt = new LinkedHashMap<>();
 
@@ -138,6 +141,20 @@ public final class Leases implements Capability {
 
     void schedule(long delayMillis, Runnable task) {
         claims.schedule(delayMillis, task);
+    }
+
+    /** Wraps a step so that it runs once: when it is called, or at the stop of the node, which drops its timers. */
+    Runnable atStopAtTheLatest(Runnable step) {
+        Runnable once = new Runnable() {
+            @Override
+            public void run() {
+                if (deferred.remove(this)) {
+                    step.run();
+                }
+            }
+        };
+        deferred.add(once);
+        return once;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a lease that is not released expires
@@ -305,6 +322,7 @@ public final class Leases implements Capability {
     @Override
     public void onStopped() {
         List.copyOf(keepers).forEach(LeaseKeeper::close);
+        List.copyOf(deferred).forEach(Runnable::run);
         arbiter.onStopped();
         synchronized (reportedAt) {
             reportedAt.clear();
