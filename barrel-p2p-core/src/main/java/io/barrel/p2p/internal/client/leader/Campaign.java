@@ -296,7 +296,8 @@ final class Campaign implements SeatListener {
         private void call(@Nullable Leadership now) {
             try {
                 listener.changed(now);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
+                // Other languages throw undeclared checked exceptions, and the next change must still be delivered.
                 log.atError()
                         .setCause(e)
                         .addKeyValue("election", election)

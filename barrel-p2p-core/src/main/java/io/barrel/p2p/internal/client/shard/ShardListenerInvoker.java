@@ -80,7 +80,8 @@ final class ShardListenerInvoker {
         try {
             call.run();
             return true;
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
+            // Other languages throw undeclared checked exceptions, and the partition must still get its next call.
             String methodName = method.name().toLowerCase(Locale.ROOT);
             log.atLevel(shouldLog(methodName) ? Level.ERROR : Level.DEBUG)
                     .setCause(e)

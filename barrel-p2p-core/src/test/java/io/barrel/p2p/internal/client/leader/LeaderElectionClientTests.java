@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.RacingNode;
+import io.barrel.p2p.internal.client.Undeclared;
 import io.barrel.p2p.internal.client.schedule.NoLeases;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.LeaderEvents;
@@ -14,6 +15,7 @@ import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.wire.NodeId;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +90,19 @@ class LeaderElectionClientTests {
         node.race(ClaimCommand.Enter.class, starting::onStarted, candidacy::close);
 
         assertThat(node.commands).last().isInstanceOf(ClaimCommand.Quit.class);
+    }
+
+    @Test
+    void listenerThatThrewACheckedExceptionIsCalledAgain() {
+        start();
+        leaders.campaign("rollup").listen((@Nullable Leadership leadership) -> {
+            notified.add(leadership != null);
+            Undeclared.raise(new IOException("no disk"));
+        });
+
+        lead(1);
+
+        assertThat(notified).containsExactly(false, true);
     }
 
     /** The loop has looked the campaign up before the close, and no notice reaches it after that. */

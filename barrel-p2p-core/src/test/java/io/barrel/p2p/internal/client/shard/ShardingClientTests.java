@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.RacingNode;
+import io.barrel.p2p.internal.client.Undeclared;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.internal.state.claim.ShardEvents;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,5 +87,18 @@ class ShardingClientTests {
 
         assertThat(calls).containsExactly("acquired", "lost");
         assertThat(node.commands).noneMatch(ClaimCommand.Enter.class::isInstance);
+    }
+
+    @Test
+    void partitionIsLostIfAcquiredThrowsACheckedException() {
+        joinAndAcquire(new RecordingListener() {
+            @Override
+            public void acquired(int partition, Fence fence) {
+                Undeclared.raise(new IOException("no disk"));
+            }
+        });
+
+        assertThat(calls).containsExactly("lost");
+        assertThat(node.commands).last().isInstanceOf(ClaimCommand.Decline.class);
     }
 }
