@@ -35,7 +35,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread-safe facade for the groups in which this node takes part; elections, shards and schedules use it. Groups
- * stay joined across restarts of the node. Any thread.
+ * stay joined across restarts of the node.
+ *
+ * <p>Any thread may call it, and the loop delivers the notices. Its monitor keeps the commands that enter and quit a
+ * group in the order of the changes of the joined groups.
  */
 public final class Claims implements Capability {
 

@@ -13,7 +13,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks members to forward the broadcasts or evictions of a node that has left the cluster. Any thread. */
+/**
+ * Asks members to forward the broadcasts or evictions of a node that has left the cluster.
+ *
+ * <p>Any thread may call it; its monitor guards the cached ranking of the members.
+ */
 public final class Forwarders {
 
     /** How many members are asked at once: some may have stopped since this node left. */

@@ -11,7 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of this node by address. Kept over restarts of the node. Any thread. */
+/**
+ * The handlers of this node by address. Kept over restarts of the node.
+ *
+ * <p>Any thread may call it; its state is in concurrent maps.
+ */
 public final class HandlerRegistry {
 
     private final Map<String, MessageHandler> byAddress = new ConcurrentHashMap<>();

@@ -40,7 +40,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Implements {@link Backups}, across restarts of the node. Any thread. */
+/**
+ * Implements {@link Backups}, across restarts of the node.
+ *
+ * <p>Any thread may call it, and the work is done on that thread. Backups, exports and imports each have a lock, and a
+ * call fails if another thread holds it.
+ */
 public final class BackupsClient implements Backups {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.backup.BackupsClient");

@@ -5,7 +5,11 @@ import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 
-/** A reference-counted broadcast in the queues of subscribers: its memory is counted once for all. Any thread. */
+/**
+ * A reference-counted broadcast in the queues of subscribers: its memory is counted once for all.
+ *
+ * <p>Any thread may call it; its monitor guards the count.
+ */
 final class SharedBroadcast {
 
     /** What a place in each further queue takes. */

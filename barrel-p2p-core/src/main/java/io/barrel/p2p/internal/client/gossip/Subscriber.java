@@ -21,8 +21,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * A listener and its queue. The queue is bounded by number and by bytes; what does not fit is dropped, and the
- * listener gets a {@link Lagged} in its place. Any thread.
+ * A listener and its queue. The queue is bounded by number and by bytes; what does not fit is dropped, and the listener
+ * gets a {@link Lagged} in its place.
+ *
+ * <p>The loop fills the queue, one {@code -gossip} thread at a time drains it, and any thread may close it. Its monitor
+ * guards the queue and the task, and is not held while the listener is called.
  */
 final class Subscriber {
 

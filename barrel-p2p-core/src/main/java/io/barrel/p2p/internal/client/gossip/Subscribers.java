@@ -22,8 +22,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The subscribers of each topic. Kept over restarts of the node, each of which has its own executor. Any thread;
- * listeners are called on that executor only.
+ * The subscribers of each topic. Kept over restarts of the node, each of which has its own executor.
+ *
+ * <p>Any thread may call it, and listeners are called on that executor only. The subscribers are in concurrent
+ * collections, and the set of delivered broadcasts is its own lock.
  */
 public final class Subscribers {
 

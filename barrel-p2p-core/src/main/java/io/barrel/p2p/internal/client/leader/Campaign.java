@@ -27,7 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The participation of this node in one election: all its candidacies there share one leadership. Any thread. */
+/**
+ * The participation of this node in one election: all its candidacies there share one leadership.
+ *
+ * <p>The loop begins and ends the volatile leadership, the threads that close a candidacy or stop the node also end it,
+ * and any thread reads it. Its monitor guards {@code withdrawn}, so that no leadership begins after the close.
+ * Listeners run on {@code -leaders} threads, and the monitor of each dispatcher guards its state.
+ */
 final class Campaign implements SeatListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.leader.Campaign");

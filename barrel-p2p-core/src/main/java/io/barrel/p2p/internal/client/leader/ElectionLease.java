@@ -6,7 +6,11 @@ import io.barrel.p2p.internal.client.lease.LeaseKeeper;
 import io.barrel.p2p.internal.client.lease.Leases;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the lease of an exclusive election while this node is its chosen candidate. On the loop, unless noted. */
+/**
+ * Keeps the lease of an exclusive election while this node is its chosen candidate.
+ *
+ * <p>It runs on the loop, unless noted. Other threads only release the lease, through the volatile fields.
+ */
 final class ElectionLease {
 
     private final String name;

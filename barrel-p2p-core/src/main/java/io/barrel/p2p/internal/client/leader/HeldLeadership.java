@@ -10,7 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A leadership of this node. Any thread. */
+/**
+ * A leadership of this node.
+ *
+ * <p>Any thread may call it; the reason of its end is volatile.
+ */
 final class HeldLeadership implements Leadership {
 
     private final String election;

@@ -33,7 +33,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link LeaderElection}. Candidacies last across restarts of the node. Any thread. */
+/**
+ * Implements {@link LeaderElection}. Candidacies last across restarts of the node.
+ *
+ * <p>Any thread may call it. The concurrent map of campaigns is read without a lock, and is its own lock while a
+ * candidacy begins or closes.
+ */
 public final class LeaderElectionClient implements LeaderElection, Capability {
 
     private final Claims claims;

@@ -9,7 +9,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks since when an election has had no leader, and the callers that wait for one. Any thread. */
+/**
+ * Tracks since when an election has had no leader, and the callers that wait for one.
+ *
+ * <p>The loop reports the leaders, and any thread may wait; its monitor guards all its state.
+ */
 final class LeaderVacancy {
 
     private final Claims claims;

@@ -27,8 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the {@link LeaseArbiter} on threads of its own, with a timeout, and counts the results. Any thread; no method
- * blocks. All futures complete, on any thread: their stages must not block.
+ * Calls the {@link LeaseArbiter} on threads of its own, with a timeout, and counts the results.
+ *
+ * <p>Any thread may call it, and no method blocks; its state is in concurrent collections and a volatile flag. The
+ * arbiter runs on {@code -leases} threads. All futures complete, on any thread: their stages must not block.
  */
 public final class ArbiterCalls {
 

@@ -2,7 +2,11 @@ package io.barrel.p2p.internal.client.lease;
 
 import java.util.function.LongSupplier;
 
-/** Until when this node may rely on a lease. Once that time has passed, nothing extends it. Any thread. */
+/**
+ * Until when this node may rely on a lease. Once that time has passed, nothing extends it.
+ *
+ * <p>The loop extends it, and any thread reads it; its monitor guards the time.
+ */
 final class LeaseDeadline {
 
     private final LongSupplier monotonicMillis;

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If all work is leased, the shared store is reconciled after the grant and before the release, so that each holder
  * knows what the former one did.
  *
- * <p>On the loop, except {@link #isHeld}, {@link #term} and {@link #close}.
+ * <p>Its steps run on the loop, which alone uses the plain fields. Any thread may call {@link #isHeld}, {@link #term},
+ * {@link #afterStored} and {@link #close}; these, and the thread that completes a call of the arbiter, use the volatile
+ * and atomic fields.
  */
 public final class LeaseKeeper {
 

@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The leases that this node holds or asks for. Any thread. */
+/**
+ * The leases that this node holds or asks for.
+ *
+ * <p>Any thread may call it. Its state is in concurrent collections and atomic or volatile fields, except
+ * {@code reportedAt}, which is its own lock.
+ */
 public final class Leases implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.leader.Leases");

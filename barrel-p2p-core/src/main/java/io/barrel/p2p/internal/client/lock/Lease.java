@@ -6,8 +6,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request for a lock, and the lock if it is granted. Any thread, one call at a time; no method blocks. All futures
- * complete, at the latest when the node stops, and may do so on its loop: stages must not block.
+ * One request for a lock, and the lock if it is granted.
+ *
+ * <p>Any thread may call it, one call at a time, and no method blocks. Only the loop writes its volatile deadlines. All
+ * futures complete, at the latest when the node stops, and may do so on its loop: stages must not block.
  */
 public final class Lease {
 

@@ -11,8 +11,10 @@ import java.util.function.Function;
 
 /**
  * The lease that an exclusive lock needs beside the grant of the cluster. It is not renewed, but lasts for the maximum
- * duration of the lock, as a row of ShedLock's table does: a task cannot be told that its lock has ended. Any thread,
- * one call at a time; no method blocks, and no future fails.
+ * duration of the lock, as a row of ShedLock's table does: a task cannot be told that its lock has ended.
+ *
+ * <p>Any thread may call it, one call at a time; no method blocks, and no future fails. The thread that completes a
+ * call of the arbiter writes the volatile end of the minimum duration.
  */
 final class LockLease {
 

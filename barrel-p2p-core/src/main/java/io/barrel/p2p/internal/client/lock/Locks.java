@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The locks of a node that may be started and stopped. Any node gets a free lock, and until when a lock is held is
  * replicated and on disk. Pauses and network partitions can lead to two holders, unless locks are exclusive: see
- * {@link LockLease}. Any thread; no method blocks.
+ * {@link LockLease}.
+ *
+ * <p>Any thread may call it, and no method blocks: requests go to the loop, and their open futures are in a concurrent
+ * map. The thread that starts or stops the node writes the volatile {@link RunningLocks}.
  */
 public final class Locks implements Capability {
 

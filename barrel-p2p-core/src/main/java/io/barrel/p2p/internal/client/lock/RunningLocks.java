@@ -26,7 +26,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects a {@link LockMachine} to the loop, the messages and the store of one run of a node. */
+/**
+ * Connects a {@link LockMachine} to the loop, the messages and the store of one run of a node.
+ *
+ * <p>The loop gives the machine its inputs, checks for problems read it, and the thread that stops the node closes it.
+ * The monitor of this object guards the machine.
+ */
 final class RunningLocks implements LockContext {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);

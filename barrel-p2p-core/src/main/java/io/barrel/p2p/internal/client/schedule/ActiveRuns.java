@@ -16,7 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Executes the runs of jobs or reminder handlers on this node, and tracks them for interrupts. Any thread. */
+/**
+ * Executes the runs of jobs or reminder handlers on this node, and tracks them for interrupts.
+ *
+ * <p>The loop begins and interrupts runs, {@code -jobs} threads execute them, and any thread may ask about them. They
+ * are in a concurrent map.
+ */
 final class ActiveRuns {
 
     /** An observation that fails to stop stays in memory, so the observer is dropped after this many failures. */

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job that this node's application has registered. Any thread. */
+/**
+ * A job that this node's application has registered.
+ *
+ * <p>A {@code -planning} thread writes its volatile problem, and any thread reads it; the rest is immutable.
+ */
 final class DeclaredJob implements ScheduledJob {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.DeclaredJob");

@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 /**
  * Defers the scheduling of a repeating reminder until the node has read its shared store: the row may be the only copy
  * of the reminder's progress, and the write would replace it. Defers any call while the time is in doubt, because a
- * delay counts from it. Later calls for that reminder keep their order. Any thread.
+ * delay counts from it. Later calls for that reminder keep their order.
+ *
+ * <p>Any thread may call it. A concurrent map holds the last deferred call of each reminder, and the thread that ends a
+ * wait makes the call.
  */
 final class DeferredReminderCalls {
 

@@ -7,7 +7,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** One run of application code, which other threads may interrupt, even before it has started. */
+/**
+ * One run of application code, which other threads may interrupt, even before it has started.
+ *
+ * <p>A {@code -jobs} thread runs it. Its monitor guards that thread and the result of the interrupt, so that no
+ * interrupt reaches the next task.
+ */
 final class InterruptibleRun {
 
     private static final RunResult INTERRUPTED_BY_OTHERS =

@@ -8,7 +8,11 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Parses recurrences from their texts, by the kind before the colon. Any thread. */
+/**
+ * Parses recurrences from their texts, by the kind before the colon.
+ *
+ * <p>Any thread may call it; the readers are in a concurrent map.
+ */
 final class RecurrenceReaders {
 
     private final Map<String, Function<String, ? extends Recurrence>> readers =

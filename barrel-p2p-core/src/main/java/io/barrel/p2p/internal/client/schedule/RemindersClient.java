@@ -70,7 +70,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link Reminders}. Handlers stay registered across restarts of the node. Any thread. */
+/**
+ * Implements {@link Reminders}. Handlers stay registered across restarts of the node.
+ *
+ * <p>Any thread may call it; the loop delivers the notices, and handlers run on {@code -jobs} threads. The concurrent
+ * map of topics is also the lock that keeps their commands in the order of its changes.
+ */
 public final class RemindersClient implements Reminders, Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.RemindersClient");

@@ -15,7 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/** Meters for the duration and the lateness of runs, in any number of registries. Any thread. */
+/**
+ * Meters for the duration and the lateness of runs, in any number of registries.
+ *
+ * <p>Any thread may add a registry to the copy-on-write list that {@code -jobs} threads read.
+ */
 final class RunMeters {
 
     private final String prefix;

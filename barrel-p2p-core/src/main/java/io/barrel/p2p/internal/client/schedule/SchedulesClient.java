@@ -57,7 +57,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link Schedules}. Jobs stay registered across restarts of the node. Any thread. */
+/**
+ * Implements {@link Schedules}. Jobs stay registered across restarts of the node.
+ *
+ * <p>Any thread may call it; the loop delivers the notices, and jobs run on {@code -jobs} threads. The lock
+ * {@code registrations} guards the limit, and keeps the commands for jobs in the order of their registration. Its
+ * monitor guards the beginning of a retirement.
+ */
 public final class SchedulesClient implements Schedules, Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.SchedulesClient");

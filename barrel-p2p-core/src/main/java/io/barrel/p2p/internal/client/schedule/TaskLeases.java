@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the lease of a job or a topic of reminders while the scheduler wants it or a run is in progress, and interrupts
- * the runs if it is lost. A lease has the name of its group of claims. Any thread.
+ * the runs if it is lost. A lease has the name of its group of claims.
+ *
+ * <p>The loop, the {@code -jobs} threads and the thread that stops the node call it; its monitor guards all its state.
  */
 final class TaskLeases {
 

@@ -10,7 +10,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A topic that this node's application handles. Any thread. */
+/**
+ * A topic that this node's application handles.
+ *
+ * <p>The {@code -planning} threads write its volatile failure, and any thread reads it.
+ */
 final class TopicHandler {
 
     final Job handler;

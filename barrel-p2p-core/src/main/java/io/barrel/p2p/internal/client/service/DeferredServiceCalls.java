@@ -23,8 +23,10 @@ import java.util.function.UnaryOperator;
 
 /**
  * Defers the service calls of a node that has just started and does not know yet which members offer the service. They
- * are made when it knows, or when it is clear that it will not; the calls of one service are made in order. Any
- * thread.
+ * are made when it knows, or when it is clear that it will not; the calls of one service are made in order.
+ *
+ * <p>Any thread may call it; its monitor guards the waiting calls. A thread of its own makes them, and four others
+ * complete the results of those that end at once.
  */
 final class DeferredServiceCalls {
 

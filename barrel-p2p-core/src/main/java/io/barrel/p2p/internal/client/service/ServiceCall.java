@@ -21,7 +21,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A service call with failover: tries the instances in turn, while none may have handled it and time is left. */
+/**
+ * A service call with failover: tries the instances in turn, while none may have handled it and time is left.
+ *
+ * <p>The caller makes the first attempt, and the thread that sees one fail makes the next, so one thread at a time uses
+ * the plain fields. Any thread may cancel the current attempt, which is volatile.
+ */
 final class ServiceCall {
 
     /** How many instances are tried. If none of them handled the call, the reason is probably elsewhere. */

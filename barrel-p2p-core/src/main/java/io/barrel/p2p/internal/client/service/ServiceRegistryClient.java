@@ -42,7 +42,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link ServiceRegistry}. After a restart the node offers its services again. Any thread. */
+/**
+ * Implements {@link ServiceRegistry}. After a restart the node offers its services again.
+ *
+ * <p>Any thread may call it; its state is in concurrent collections. The map of offered services is also the lock that
+ * keeps a start from offering one that was closed, and the random generator is its own lock.
+ */
 public final class ServiceRegistryClient implements ServiceRegistry, LocalServices, Capability {
 
     /** How long after the start the first contact may be dialled: its name is looked up before. */

@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link ShardGroup}: maps the seats that this node holds in one group to partitions. Any thread. */
+/**
+ * Implements {@link ShardGroup}: maps the seats that this node holds in one group to partitions.
+ *
+ * <p>The loop reports the seats, and any thread may call the rest. Its monitor guards the changes of its state, and is
+ * taken before that of a partition.
+ */
 final class JoinedGroup implements ShardGroup, SeatListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.shard.JoinedGroup");

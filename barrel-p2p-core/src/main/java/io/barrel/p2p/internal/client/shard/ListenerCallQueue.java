@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A FIFO queue of listener calls with a bounded number of workers. It limits how many threads of a shared executor one
- * method of one listener takes. A call that is already queued is not added again. Any thread.
+ * method of one listener takes. A call that is already queued is not added again.
+ *
+ * <p>Any thread may add a call, and the workers are {@code -shards} threads. Its monitor guards the queue and the
+ * counts, and is not held during a call.
  */
 final class ListenerCallQueue {
 

@@ -11,8 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one partition on this node, across all its acquisitions. Decides which listener method is
- * called next. Calls are sequential, except that {@code lost} does not wait for {@code releasing}. Any thread.
+ * The state machine of one partition on this node, across all its acquisitions. Decides which listener method is called
+ * next. Calls are sequential, except that {@code lost} does not wait for {@code releasing}.
+ *
+ * <p>The loop, the {@code -shards} threads and the threads that close the group or stop the node drive it. Its monitor
+ * guards its state, and is not held while the listener is called; any thread reads the volatile fence without it.
  */
 final class LocalPartition {
 

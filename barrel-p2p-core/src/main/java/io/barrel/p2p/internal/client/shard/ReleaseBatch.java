@@ -7,7 +7,9 @@ import java.util.Map;
 
 /**
  * Hands over a released partition at once, and those that follow soon after with one claim. A claim for each partition
- * would keep the loops of all nodes busy, and the partitions without an owner meanwhile. Any thread.
+ * would keep the loops of all nodes busy, and the partitions without an owner meanwhile.
+ *
+ * <p>Any thread may add a partition, and the loop runs the timer; its monitor guards all its state.
  */
 final class ReleaseBatch {
 

@@ -15,7 +15,10 @@ import org.slf4j.event.Level;
 
 /**
  * Invokes the listener of one group, and logs calls that fail or time out. Each method has its own queue, so that
- * {@code lost} does not wait behind slow calls of {@code releasing}. Any thread.
+ * {@code lost} does not wait behind slow calls of {@code releasing}.
+ *
+ * <p>Any thread may call it, and the listener runs on {@code -shards} threads. The throttle of the log is its own lock,
+ * and each queue guards itself.
  */
 final class ShardListenerInvoker {
 

@@ -26,7 +26,11 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Implements {@link Sharding}. Groups stay joined across restarts of the node. Any thread. */
+/**
+ * Implements {@link Sharding}. Groups stay joined across restarts of the node.
+ *
+ * <p>Any thread may call it; the groups are in concurrent collections.
+ */
 public final class ShardingClient implements Sharding, Capability {
 
     private final Claims claims;
