@@ -9,7 +9,8 @@ import java.util.concurrent.CompletionStage;
  * keeps their clients from connecting again, so revoke the login first. Thread-safe.
  *
  * <p>Local sessions end on the calling thread, and exchange no new messages after that. Their connections close in the
- * background, so a client that does not read delays nobody. The stages complete within 10 s, and never fail.
+ * background, and clients that do not read delay the caller by at most 250 ms. The stages complete within 10 s, and
+ * never fail.
  */
 public interface StompSessions {
 

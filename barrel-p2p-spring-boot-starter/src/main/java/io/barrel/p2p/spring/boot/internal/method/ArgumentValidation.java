@@ -31,6 +31,9 @@ import org.springframework.validation.method.ParameterValidationResult;
 /**
  * Checks the arguments of a method against the constraints that its parameters declare, with the application's Jakarta
  * validator. Messages do not contain the values, because they may be secret.
+ *
+ * <p>The threads that call the method share it. A volatile field holds the validators, and an atomic flag admits one
+ * warning.
  */
 final class ArgumentValidation {
 

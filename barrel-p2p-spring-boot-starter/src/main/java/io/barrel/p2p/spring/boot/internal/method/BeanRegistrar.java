@@ -20,6 +20,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * registered from the start to the stop of the given phase.
  *
  * <p>A child context without auto-configuration has no such registrar and gets one when it has started.
+ *
+ * <p>The threads that refresh, start and stop the context use it, one after the other. Any thread may read the volatile
+ * {@code running}.
  */
 public abstract class BeanRegistrar
         implements SmartInitializingSingleton, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {

@@ -17,7 +17,11 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
-/** A call of a suspend function, and its result. Only if {@link SuspendFunctions#areCallable}. */
+/**
+ * A call of a suspend function, and its result. Only if {@link SuspendFunctions#areCallable}.
+ *
+ * <p>The threads of the call's dispatchers record its coroutines in a concurrent map, and any thread may cancel it.
+ */
 final class CoroutineCall extends CompletableFuture<@Nullable Object> {
 
     private static final CoroutineContext.Key<Tracker> KEY = new CoroutineContext.Key<>() {};

@@ -6,10 +6,11 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -18,16 +19,14 @@ import org.springframework.core.ResolvableType;
  */
 public final class DeclaredTypes {
 
-    private static final Type WILDCARD = ResolvableType.forType(new ParameterizedTypeReference<Class<?>>() {})
-            .getGeneric()
-            .getType();
-
     private final Map<Type, Type> variables = new HashMap<>();
+    private final Set<Class<?>> bounds = new HashSet<>();
     private final boolean keepsBounds;
 
     private DeclaredTypes(boolean keepsBounds) {
         this.keepsBounds = keepsBounds;
     }
+
     /**
      * Resolves the type variables of a class in a type, also in arrays and wildcards. So {@code List<? extends T>},
      * which is how Kotlin compiles {@code List<T>}, becomes {@code List<Price>}. A variable that stays open becomes
@@ -41,9 +40,18 @@ public final class DeclaredTypes {
         return types.substitute(declared);
     }
 
-    /** Replaces each {@code ?} by {@code Object}, whatever the bound of its type parameter. */
+    /** Replaces each wildcard that {@link #resolve} has kept by what it says itself, mostly {@code Object}. */
     static Type withoutWildcards(Type type) {
-        return type.getTypeName().contains("?") ? new DeclaredTypes(false).substitute(type) : type;
+        return wildcardBounds(type).isEmpty() ? type : new DeclaredTypes(false).substitute(type);
+    }
+
+    /** The bounds of the wildcards that {@link #resolve} has kept; empty for a type from elsewhere. */
+    static Set<Class<?>> wildcardBounds(Type type) {
+        DeclaredTypes types = new DeclaredTypes(false);
+        if (type.getTypeName().contains("?")) {
+            types.substitute(type);
+        }
+        return types.bounds;
     }
 
     private void collect(Type type) {
@@ -64,6 +72,10 @@ public final class DeclaredTypes {
                 variables.put(type, substitute(variable.getBounds()[0]));
             }
             return variables.getOrDefault(type, type);
+        }
+        if (type instanceof Wildcard kept) {
+            bounds.add(kept.bound());
+            return kept.given();
         }
         if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
             return substitute(wildcard.getUpperBounds()[0]);
@@ -94,7 +106,31 @@ public final class DeclaredTypes {
                 ? Object.class
                 : ResolvableType.forType(resolved).toClass();
         Class<?> bound = ResolvableType.forType(parameter).toClass();
-        return given != bound && given.isAssignableFrom(bound) ? WILDCARD : resolved;
+        return given != bound && given.isAssignableFrom(bound) ? new Wildcard(given, bound) : resolved;
+    }
+
+    /**
+     * A {@code ?}, which Jackson reads as the bound of its type parameter.
+     *
+     * @param given the upper bound that the declaration names
+     * @param bound that of the type parameter
+     */
+    private record Wildcard(Class<?> given, Class<?> bound) implements WildcardType {
+
+        @Override
+        public Type[] getUpperBounds() {
+            return new Type[] {Object.class};
+        }
+
+        @Override
+        public Type[] getLowerBounds() {
+            return new Type[0];
+        }
+
+        @Override
+        public String toString() {
+            return "?";
+        }
     }
 
     private record ArrayOf(Type getGenericComponentType) implements GenericArrayType {

@@ -5,12 +5,13 @@ import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
@@ -21,6 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Reads and writes payloads as JSON, with a mapper's settings. Payloads may come from another release of the
  * application, so some differences are never an error, whatever the settings: unknown members are ignored, missing ones
  * are null, zero or false, and unknown enum values and subtypes are null, or left out of arrays, collections and maps.
+ *
+ * <p>Any thread may call it, and its readers and writers are in concurrent maps.
  */
 public final class JacksonPayloadConverter implements PayloadConverter, PayloadWriter {
 
@@ -29,6 +32,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     private final SingletonSupplier<JsonMapper> lenientMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, Optional<WildcardReader>> wildcardReaders = new ConcurrentHashMap<>();
     private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
     private final PayloadCheck check;
 
@@ -46,24 +50,21 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         return check;
     }
 
-    /** Jackson reads a wildcard as the bound of its type parameter. If that fails, it is read as {@code Object}. */
     @Override
     public @Nullable Object convert(ByteBuffer payload, Type type) {
-        try {
-            return readers.computeIfAbsent(type, this::reader).read(payload);
-        } catch (DatabindException e) {
-            Type unbounded = DeclaredTypes.withoutWildcards(type);
-            if (unbounded.equals(type)) {
-                throw e;
-            }
-            try {
-                return readers.computeIfAbsent(unbounded, this::reader).read(payload);
-            } catch (DatabindException again) {
-                e.addSuppressed(again);
-                throw e;
-            }
-        }
+        WildcardReader wildcards = type instanceof Class
+                ? null
+                : wildcardReaders.computeIfAbsent(type, this::wildcardReader).orElse(null);
+        return wildcards == null ? readers.computeIfAbsent(type, this::reader).read(payload) : wildcards.read(payload);
     }
+
+    private Optional<WildcardReader> wildcardReader(Type type) {
+        Set<Class<?>> bounds = DeclaredTypes.wildcardBounds(type);
+        return bounds.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new WildcardReader(reader(type), reader(DeclaredTypes.withoutWildcards(type)), bounds));
+    }
+
     /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */
     public @Nullable Object convertPart(ByteBuffer part, Type type) {
         return readers.computeIfAbsent(type, this::reader).readPart(part);

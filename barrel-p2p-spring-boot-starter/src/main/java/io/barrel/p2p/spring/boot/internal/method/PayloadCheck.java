@@ -38,7 +38,9 @@ import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Reads payloads back, for all features, and reports each {@linkplain PayloadComparison difference}. An error of
- * the check is logged and fails no call. Any thread but the loop.
+ * the check is logged and fails no call.
+ *
+ * <p>Any thread but the loop may call it, and what it has learned about classes is in concurrent maps.
  */
 public final class PayloadCheck {
 

@@ -19,7 +19,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Raises one problem for each class that does not survive JSON. Texts never contain values. Any thread. */
+/**
+ * Raises one problem for each class that does not survive JSON. Texts never contain values.
+ *
+ * <p>Any thread may call it, and the fields that it has named are in concurrent maps.
+ */
 final class PayloadProblems {
 
     private final BeanFactory beans;

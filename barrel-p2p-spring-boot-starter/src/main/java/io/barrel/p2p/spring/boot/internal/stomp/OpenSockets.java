@@ -27,7 +27,10 @@ import org.springframework.web.socket.handler.WebSocketHandlerDecorator;
 
 /**
  * The WebSocket and SockJS connections to the STOMP endpoints. It includes those that have not sent CONNECT yet, which
- * could otherwise do so after a logout. Thread-safe.
+ * could otherwise do so after a logout.
+ *
+ * <p>The server's threads add and remove connections in a concurrent map, and any thread may close them. An atomic flag
+ * lets each session end once.
  */
 public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
 

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -32,6 +33,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +59,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -70,6 +74,7 @@ import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.LinkedMultiValueMap;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationContext;
@@ -753,9 +758,68 @@ class PayloadCheckTests {
                 .hasToString("Range[ends=[1, 2]]");
         assertThat(converter.convert(
                         converter.write(new Choice<>(List.of(TimeUnit.DAYS)), Choice.class),
-                        new ParameterizedTypeReference<Choice<?>>() {}.getType()))
+                        declared(new ParameterizedTypeReference<Choice<?>>() {})))
                 .hasToString("Choice[all=[DAYS]]");
         assertThat(problems.snapshot()).isEmpty();
+    }
+
+    private static Type declared(ParameterizedTypeReference<?> parameter) {
+        return DeclaredTypes.resolve(parameter.getType(), Object.class);
+    }
+
+    static class Article {
+        public long id = 1;
+    }
+
+    static final class Book extends Article {
+        public String isbn = "3-16";
+    }
+
+    record Shelf<T extends Article>(List<T> articles) {}
+
+    record Display<T extends Article>(T article) {}
+
+    record Ledger<T extends Paid>(List<T> payments) {}
+
+    private @Nullable Object read(String json, Type type) {
+        return converter.convert(ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)), type);
+    }
+
+    @Test
+    void wildcardIsReadAsItsBoundUnlessThatLosesTheFieldsOfASubclass() {
+        Type shelf = declared(new ParameterizedTypeReference<Shelf<?>>() {});
+        Shelf<?> books = new Shelf<>(List.of(new Book()));
+
+        assertThat(read("{\"articles\":[{\"id\":1}],\"added\":2}", shelf))
+                .extracting("articles", InstanceOfAssertFactories.LIST)
+                .hasOnlyElementsOfType(Article.class);
+        assertThat(MAPPER.writeValueAsString(converter.convert(converter.send(books, shelf), shelf)))
+                .isEqualTo(MAPPER.writeValueAsString(books));
+        assertThat(problems.snapshot()).isEmpty();
+    }
+
+    @Test
+    void unknownMembersAreIgnoredIfTheBoundIsFinalOrNoMapCanStandForIt() {
+        assertThat(read(
+                        "{\"article\":{\"id\":1,\"isbn\":\"3-16\"}}",
+                        declared(new ParameterizedTypeReference<Display<?>>() {})))
+                .extracting("article")
+                .isInstanceOf(Article.class);
+        String paid = MAPPER.writeValueAsString(new Paid(1)).replace("}", ",\"added\":2}");
+        assertThat(read("{\"payments\":[" + paid + "]}", declared(new ParameterizedTypeReference<Ledger<?>>() {})))
+                .isEqualTo(new Ledger<>(List.of(new Paid(1))));
+    }
+
+    @Test
+    void wildcardInTheTypeOfAMapOrAReplyIsAlwaysReadAsItsBound() {
+        assertThat(read(
+                        "{\"articles\":[{\"id\":1,\"isbn\":\"3-16\"}]}",
+                        new ParameterizedTypeReference<Shelf<?>>() {}.getType()))
+                .extracting("articles", InstanceOfAssertFactories.LIST)
+                .hasOnlyElementsOfType(Article.class);
+        assertThatExceptionOfType(DatabindException.class)
+                .isThrownBy(() -> read(
+                        "{\"items\":[{\"limit\":1}]}", new ParameterizedTypeReference<Page<?>>() {}.getType()));
     }
 
     static Stream<Object> completePayloads() {
