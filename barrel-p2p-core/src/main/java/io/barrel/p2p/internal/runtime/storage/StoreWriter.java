@@ -95,6 +95,8 @@ public final class StoreWriter {
 
     private long previousBytes;
     private volatile boolean backingUp;
+    /** Whether {@link #close} was called, and the store is still open. */
+    private volatile boolean closing;
 
     /** How the attempt to write a batch has ended, and how much the store holds now. */
     private record WriteResult(boolean lost, @Nullable StoreException failure, long entries, long bytes) {
@@ -287,6 +289,8 @@ public final class StoreWriter {
         Tasks.executeOrDrop(watchdog, () -> {
             WriteResult result = attempt(batch);
             requests.post(() -> onWritten(batch, result));
+            // If this transaction has outlasted the grace period, the task of close() was dropped.
+            finishIfClosing();
         });
     }
 
@@ -339,16 +343,24 @@ public final class StoreWriter {
 
     /** Writes the pending changes, and closes the store and its thread. Called after the loop has ended. */
     public void close(long graceMillis) {
-        WriteBatch last = commits.unwritten();
-        // If the executor drops this task, the effect is that of a killed process.
-        Tasks.executeOrDrop(disk, () -> {
-            if (!last.isEmpty() && attempt(last).failure() != null) {
-                log.atWarn()
-                        .log("The last changes to jobs, reminders and maps before the shutdown are not on disk; only"
-                                + " other running nodes have them");
-            }
-            store.close();
-        });
+        closing = true;
+        // If the executor refuses this task, the effect is that of a killed process.
+        Tasks.executeOrDrop(disk, this::finishIfClosing);
         ExecutorShutdown.close(disk, graceMillis);
+    }
+
+    /** On the disk's thread, so that no transaction is under way. */
+    private void finishIfClosing() {
+        if (!closing) {
+            return;
+        }
+        closing = false;
+        WriteBatch last = commits.unwritten();
+        if (!last.isEmpty() && attempt(last).failure() != null) {
+            log.atWarn()
+                    .log("The last changes to jobs, reminders and maps before the shutdown are not on disk; only"
+                            + " other running nodes have them");
+        }
+        store.close();
     }
 }

@@ -17,6 +17,9 @@ public final class ManualExecutor extends AbstractExecutorService {
     /** Whether there is no memory for a thread. */
     public boolean withoutMemory;
 
+    /** What happens while a caller waits for its termination. */
+    public Runnable whileAwaited = () -> {};
+
     public void runAll() {
         for (Runnable task = held.poll(); task != null; task = held.poll()) {
             task.run();
@@ -60,6 +63,7 @@ public final class ManualExecutor extends AbstractExecutorService {
     /** No time passes meanwhile. */
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) {
+        whileAwaited.run();
         return isTerminated();
     }
 }

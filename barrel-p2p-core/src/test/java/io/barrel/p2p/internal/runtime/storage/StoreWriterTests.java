@@ -5,6 +5,7 @@ import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.io.link.ManualLoop;
@@ -70,6 +71,7 @@ class StoreWriterTests {
         StoreException asideFailure;
 
         Runnable duringBackup = () -> {};
+        Runnable duringWrite = () -> {};
         int setAside;
         boolean lost;
         boolean closed;
@@ -81,6 +83,7 @@ class StoreWriterTests {
 
         @Override
         public boolean write(Collection<EntryChange> changes) {
+            duringWrite.run();
             if (failure != null) {
                 throw failure;
             }
@@ -567,5 +570,37 @@ class StoreWriterTests {
         last.close(60_000);
         assertThat(store.written.get(store.written.size() - 1)).contains(keep("b", 1, "one"));
         assertThat(store.closed).isTrue();
+    }
+
+    @Test
+    void transactionThatOutlastsTheStopIsFollowedByTheLastChangesAndClosesTheStore() {
+        writer.enqueue(keep("a", 1, "one"));
+        loop.advance(GroupCommit.LINGER_MILLIS);
+        writer.enqueue(keep("b", 1, "one"));
+        store.duringWrite = () -> {
+            store.duringWrite = () -> {};
+            writer.close(0);
+        };
+
+        disk.runAll();
+
+        assertThat(store.closed).isTrue();
+        assertThat(store.written).hasSize(2).last().asInstanceOf(LIST).contains(keep("b", 1, "one"));
+    }
+
+    @Test
+    void stopDoesNotSetAsideAgainWhatIsInFlight() {
+        writer.setAside(STATE_NAME, List.of(entry("a", 1, "one")));
+        loop.advance(GroupCommit.LINGER_MILLIS);
+
+        closeWhileInFlight();
+
+        assertThat(store.setAside).isOne();
+    }
+
+    /** The disk gets to the transaction in flight only while the stop waits for it. */
+    private void closeWhileInFlight() {
+        disk.whileAwaited = disk::runAll;
+        writer.close(0);
     }
 }
