@@ -355,6 +355,10 @@ public final class StoreWriter {
             return;
         }
         closing = false;
+        WriteBatch inFlight = commits.inFlight();
+        if (inFlight != null) {
+            inFlight.markAsPossiblyWritten();
+        }
         WriteBatch last = commits.unwritten();
         if (!last.isEmpty() && attempt(last).failure() != null) {
             log.atWarn()

@@ -57,6 +57,11 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
         return change.entry() == null ? change.key().size() : change.entry().bytes();
     }
 
+    /** Makes no entry count as new, so that a later deletion of it is kept. */
+    void markAsPossiblyWritten() {
+        changes.replaceAll((key, change) -> new EntryChange(change.stateName(), change.key(), change.entry()));
+    }
+
     /** Whether this batch has a change of the same key. */
     boolean hasKeyOf(EntryChange change) {
         return changes.containsKey(new RowKey(change.stateName(), change.key()));

@@ -598,6 +598,18 @@ class StoreWriterTests {
         assertThat(store.setAside).isOne();
     }
 
+    @Test
+    void stopDeletesAnEntryThatTheTransactionInFlightAdds() {
+        ReplicaEntry added = entry("a", 1, "one");
+        writer.enqueue(new EntryChange(STATE_NAME, added.key(), added, true));
+        loop.advance(GroupCommit.LINGER_MILLIS);
+        writer.enqueue(remove("a"));
+
+        closeWhileInFlight();
+
+        assertThat(store.written).last().isEqualTo(List.of(remove("a")));
+    }
+
     /** The disk gets to the transaction in flight only while the stop waits for it. */
     private void closeWhileInFlight() {
         disk.whileAwaited = disk::runAll;
