@@ -28,6 +28,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +61,20 @@ class JoiningTests {
     @AfterEach
     void stop() {
         nodes.forEach(BarrelP2p::stop);
+    }
+
+    @Test
+    void nodeThatLeavesBeforeItIsAnnouncedStaysOut() {
+        BarrelP2p a = start(node(A, host(1)), host(1));
+        advance(1);
+
+        BarrelP2p b = start(node(B, host(2)).contactNodes(List.of(contact(host(1)))), host(2));
+        CompletionStage<?> left = b.leave();
+        advance(5);
+
+        assertThat(left).isCompleted();
+        assertThat(b.node().orElseThrow().state()).isEqualTo(NodeState.LEFT);
+        assertThat(a.membership().views().active()).isEmpty();
     }
 
     @Test

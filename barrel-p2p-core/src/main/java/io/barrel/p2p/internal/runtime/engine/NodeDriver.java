@@ -120,6 +120,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final CapacityMonitor capacity;
     private volatile JoinStatus joinStatus = JoinStatus.SEARCHING;
     private long lastHandled;
+    private boolean started;
 
     /**
      * Creates the machines and the link table of a node.
@@ -315,7 +316,12 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         return clocks.compareIncarnations(incarnation, other);
     }
 
+    /** Begins to join, unless that was done before. */
     void start() {
+        if (started) {
+            return;
+        }
+        started = true;
         gc.start();
         if (registry != null) {
             registry.start();
@@ -330,6 +336,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     /** Leaves. The request ends when members that stay know of it, or when the time is up. */
     void leave(long timeoutMillis, LoopCall<Views> request) {
+        // The start waits for the announcement, and would undo a leave that comes before it.
+        start();
         pendingLeaves.await(() -> request.complete(publisher.views()), timeoutMillis);
         commands.flush();
         feed(new MembershipInput.Leave());
