@@ -78,6 +78,22 @@ class JoiningTests {
     }
 
     @Test
+    void nodeThatJoinsWhileItsLeaveIsQueuedIsAnnouncedAgain() {
+        Path discovery = directory.resolve("discovery");
+        start(node(A, host(1)), host(1));
+        BarrelP2p b = start(node(B, host(2)).discovery(List.of(new FileDiscovery(discovery))), host(2));
+        advance(1);
+
+        CompletionStage<?> left = b.leave();
+        CompletionStage<?> joined = b.membership().join(contact(host(1)));
+        advance(5);
+
+        assertThat(left).isCompleted();
+        assertThat(joined).isCompleted();
+        assertThat(discovery.resolve(B + ".endpoint")).exists();
+    }
+
+    @Test
     void memberThatOneNodeRefusesIsNotSuspected() {
         MemoryHost hub = host(1);
         BarrelP2p a = start(node(A, hub), hub);

@@ -37,14 +37,25 @@ final class JoinLeaveRequests {
 
     CompletableFuture<Views> join(ContactSpec contact) {
         StaticDiscovery source = new StaticDiscovery(List.of(contact));
-        if (driver.publisher().state().node() == NodeState.LEFT) {
+        boolean resumed = hasLeft();
+        if (resumed) {
             announcement.resume();
         }
         ContactFinder.Source named = found -> {
             source.contacts().forEach(found);
             return Map.of();
         };
-        return request("join", joining -> driver.contacts().join(named, contact.toString(), joining));
+        return request("join", joining -> {
+            // A leave may have been queued before this join.
+            if (!resumed && hasLeft()) {
+                announcement.resume();
+            }
+            driver.contacts().join(named, contact.toString(), joining);
+        });
+    }
+
+    private boolean hasLeft() {
+        return driver.publisher().state().node() == NodeState.LEFT;
     }
 
     /**
