@@ -107,19 +107,29 @@ public final class BootstrapMonitor {
         return stage.get() == Stage.WAITING ? bootstrap.obstacle(node()) : Optional.empty();
     }
 
-    /** Records that the node has become ready. The first call writes the marker, and blocks on the disk. */
-    public synchronized void onReady() {
+    /**
+     * Records that the node has become ready. The first call that succeeds writes the marker, and blocks on the disk.
+     *
+     * @param mayBeAlone whether the node is ready in spite of an {@link #obstacle}
+     * @return false if an obstacle has appeared since the caller looked, and the node goes on waiting
+     */
+    public synchronized boolean onReady(boolean mayBeAlone) {
         if (stage.get() == Stage.WAITING) {
+            // The loop may replace it at any time.
+            Bootstrap latest = bootstrap;
             Bootstrap.Node node = node();
-            boolean givesUp =
-                    !bootstrap.needsNoWait(node) && bootstrap.listing().isIdle();
+            if (!mayBeAlone && latest.obstacle(node).isPresent()) {
+                return false;
+            }
+            boolean givesUp = !latest.needsNoWait(node) && latest.listing().isIdle();
             if (givesUp) {
-                log.atWarn().log("No other instance serves, so this node starts the cluster. {}", bootstrap.loss());
+                log.atWarn().log("No other instance serves, so this node starts the cluster. {}", latest.loss());
             }
             marker.write();
             stage.set(givesUp && !node.hasData() ? Stage.TENTATIVE : Stage.READY);
             Tasks.executeOrDrop(ports.loop(), this::publish);
         }
+        return true;
     }
 
     /**

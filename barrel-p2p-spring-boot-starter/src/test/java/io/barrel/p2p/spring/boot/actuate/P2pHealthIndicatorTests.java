@@ -169,14 +169,15 @@ class P2pHealthIndicatorTests {
     void healthRequestDoesNotMakeANodeReady() {
         MockNode mock = MockNode.in(NodeState.JOINED);
         BootstrapMonitor bootstrap = Mockito.mock();
+        when(bootstrap.onReady(false)).thenReturn(true);
         doReturn(Optional.of(bootstrap)).when(mock.node).bootstrap();
         P2pHealthIndicator indicator = indicator(mock, 1, Isolated.UP);
 
         assertThat(indicator.health().getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
-        verify(bootstrap, never()).onReady();
+        verify(bootstrap, never()).onReady(false);
 
         mock.problems.poll();
-        verify(bootstrap).onReady();
+        verify(bootstrap).onReady(false);
         assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
     }
 

@@ -137,8 +137,10 @@ public final class NodeReadiness {
         if (node.bootstrap().filter(BootstrapMonitor::resumeWaitIfOvertaken).isPresent()) {
             isNewcomer = true;
         } else if (minimumPeers > 0 && application.isAccepting() && obstacles().isEmpty()) {
-            node.bootstrap().ifPresent(BootstrapMonitor::onReady);
-            isNewcomer = false;
+            BootstrapMonitor bootstrap = node.bootstrap().orElse(null);
+            if (bootstrap == null || bootstrap.onReady(servesFromTables || !isNewcomer)) {
+                isNewcomer = false;
+            }
         }
     }
 
