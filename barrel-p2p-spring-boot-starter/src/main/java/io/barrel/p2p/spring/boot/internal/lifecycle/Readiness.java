@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
@@ -24,6 +25,8 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
     private volatile boolean wanted;
 
     private volatile boolean held;
+    /** The event of {@link #release}, which says nothing about what the application wants. */
+    private volatile @Nullable AvailabilityChangeEvent<ReadinessState> released;
 
     /** Creates the readiness of the application with the given context. */
     public Readiness(ApplicationContext context) {
@@ -65,7 +68,14 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
     public void release() {
         held = false;
         if (wanted) {
-            AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+            AvailabilityChangeEvent<ReadinessState> event =
+                    new AvailabilityChangeEvent<>(context, ReadinessState.ACCEPTING_TRAFFIC);
+            released = event;
+            context.publishEvent(event);
+            if (!wanted) {
+                // The application has refused traffic meanwhile, and listeners may have got that event first.
+                publishHold();
+            }
         }
     }
 
@@ -76,7 +86,9 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
                 || (event.getSource() instanceof ApplicationContext source && !source.equals(context))) {
             return;
         }
-        wanted = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+        if (!event.equals(released)) {
+            wanted = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+        }
         listeners.forEach(Runnable::run);
     }
 }

@@ -31,6 +31,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** Readiness when two things happen at once. */
@@ -64,6 +67,28 @@ class ReadinessTests {
 
         assertThat(readiness.reasons()).singleElement().asString().contains("has not got their data");
         assertThat(marker.exists()).isFalse();
+    }
+
+    @Test
+    void refusalThatOvertakesTheEndOfAHoldStays() {
+        ApplicationAvailabilityBean availability = new ApplicationAvailabilityBean();
+        context.addApplicationListener(event -> {
+            if (event instanceof AvailabilityChangeEvent<?> change
+                    && change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+                CompletableFuture.runAsync(
+                                () -> AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC))
+                        .join();
+            }
+        });
+        context.addApplicationListener(availability);
+        context.addApplicationListener(application);
+        context.refresh();
+        application.hold();
+
+        application.release();
+
+        assertThat(application.isAccepting()).isFalse();
+        assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
     }
 
     /** Runs the task that asks DNS, and the one that takes its answer. */
