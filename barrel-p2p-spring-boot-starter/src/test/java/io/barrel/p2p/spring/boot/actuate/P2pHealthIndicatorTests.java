@@ -136,6 +136,20 @@ class P2pHealthIndicatorTests {
     }
 
     @Test
+    void nodeThatRestartedAsTheApplicationBecameReadyStaysInServiceWhenANewcomerRefusesIt() {
+        MockNode mock = MockNode.in(NodeState.ALONE);
+        P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
+        mock.node.stop();
+        acceptTraffic();
+        mock.node.start();
+        mock.problems.poll();
+
+        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"));
+
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
     void newNodeThatHasJoinedOnlyOtherRefusedOnesIsOutOfService() {
         MockNode mock = MockNode.in(NodeState.JOINED);
         mock.attempts = new JoinAttempts(3, 3, Map.of("a@h at h:1", "it refuses this node"));

@@ -39,6 +39,8 @@ public final class NodeReadiness {
     private final boolean servesIsolated;
     private volatile BooleanSupplier usesState = () -> false;
 
+    /** Whether the application has published a readiness state. */
+    private volatile boolean hasPublished;
     /** The node as it was when the application first accepted traffic; null before that. */
     private volatile @Nullable NodeInfo whenStarted;
 
@@ -65,12 +67,18 @@ public final class NodeReadiness {
         this.servesIsolated = servesIsolated;
         this.isNewcomer = minimumPeers > 0;
         application.onChange(() -> {
-            if (application.isAccepting() && whenStarted == null) {
-                whenStarted = node.node().orElse(null);
-            }
+            hasPublished = true;
+            recordStart();
             advance();
         });
         node.problems().check(PEERS_GRACE, this::poll);
+    }
+
+    /** Each poll tries again, because the node may be restarting when the application begins to accept traffic. */
+    private void recordStart() {
+        if (hasPublished && application.isAccepting() && whenStarted == null) {
+            whenStarted = node.node().orElse(null);
+        }
     }
 
     /** Makes the first synchronization a condition if the application uses maps, reminders or jobs. */
@@ -151,6 +159,7 @@ public final class NodeReadiness {
 
     /** Logs changes while the application runs, and reports the lack of peers, which the node itself does not know. */
     private Stream<Problem> poll() {
+        recordStart();
         advance();
         if (whenStarted == null || !application.isAccepting()) {
             return Stream.empty();
