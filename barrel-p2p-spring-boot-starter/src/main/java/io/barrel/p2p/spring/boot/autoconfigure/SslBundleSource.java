@@ -52,8 +52,10 @@ final class SslBundleSource implements CertificateSource {
                     PROPERTY, name, "must be the name of a bundle of spring.ssl.bundle");
         }
         try {
-            SslBundleSource source = new SslBundleSource(name, certificate(bundles.getBundle(name)));
+            SslBundle first = bundles.getBundle(name);
+            SslBundleSource source = new SslBundleSource(name, certificate(first));
             bundles.addBundleUpdateHandler(name, source::updated);
+            source.catchUp(bundles, first);
             return source;
         } catch (NoSuchSslBundleException e) {
             throw new InvalidConfigurationException(
@@ -61,6 +63,14 @@ final class SslBundleSource implements CertificateSource {
         } catch (MalformedInputException e) {
             throw new InvalidConfigurationException(
                     PROPERTY, name, "has no certificate that this node can use: " + e.getMessage(), e);
+        }
+    }
+
+    /** Takes an update that came before the handler was added. */
+    private synchronized void catchUp(SslBundles bundles, SslBundle first) {
+        SslBundle latest = bundles.getBundle(name);
+        if (!latest.equals(first)) {
+            updated(latest);
         }
     }
 

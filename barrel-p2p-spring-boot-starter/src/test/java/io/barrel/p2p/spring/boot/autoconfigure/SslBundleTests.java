@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +38,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.pem.PemSslStore;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -206,6 +211,27 @@ class SslBundleTests {
         return catchThrowableOfType(
                 InvalidConfigurationException.class,
                 () -> Bound.to(TlsProperties.class, values).config(bundles));
+    }
+
+    @Test
+    void updateWhileTheBundleIsFirstReadIsNotLost() {
+        NodeCertificate renewed = lasting(Duration.ofDays(120));
+        SslBundle update = bundle(renewed);
+        SslBundles bundles = new DefaultSslBundleRegistry("node", bundle(lasting(Duration.ofDays(90)))) {
+            @Override
+            public SslBundle getBundle(String name) {
+                SslBundle read = super.getBundle(name);
+                updateBundle(name, update);
+                return read;
+            }
+        };
+
+        assertThat(SslBundleSource.of("node", bundles).current().fingerprint()).isEqualTo(renewed.fingerprint());
+    }
+
+    private static SslBundle bundle(NodeCertificate certificate) {
+        PemSslStore keys = PemSslStore.of(List.of(certificate.x509()), certificate.privateKey());
+        return SslBundle.of(new PemSslStoreBundle(keys, null));
     }
 
     @Test
