@@ -5,7 +5,8 @@ import java.util.function.Consumer;
 
 /**
  * Decides the {@link JoinStatus} of a node from what its contacts, its registry and its synchronization have shown. All
- * rules are in {@link #decide}. Times are monotonic milliseconds. No I/O.
+ * rules are in {@link #decide}. Times are monotonic milliseconds. No I/O. The loop drives it; other threads read only
+ * its two volatile fields.
  */
 final class JoinMachine {
 

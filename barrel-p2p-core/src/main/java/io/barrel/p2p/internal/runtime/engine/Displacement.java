@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps this process out of the cluster while a later start of the same node is a member
  * (docs/contributing/protocol.md, Two processes of one node). It ends all links, and dials only the member that has
- * refused it, until that member admits it. On the loop, unless noted.
+ * refused it, until that member admits it. It is confined to the loop, except for the volatile flag behind
+ * {@link #isConfirmed}.
  */
 final class Displacement {
 

@@ -3,8 +3,8 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.engine.NodeState;
 
 /**
- * Tracks whether a node that has just started is still in its initial sync of members and services. Written on the
- * loop; read by any thread.
+ * Tracks whether a node that has just started is still in its initial sync of members and services. The loop writes its
+ * volatile fields, and any thread reads them.
  */
 final class InitialSyncTracker {
 

@@ -10,7 +10,10 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes the incarnation of this node while it runs: on disk, and for new handshakes. On the loop. */
+/**
+ * Changes the incarnation of this node while it runs: on disk, and for new handshakes. The loop calls it and the
+ * {@code -disk} thread writes the files. Any thread reads the volatile start time.
+ */
 final class LocalIncarnation {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.OwnLife");

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * The members that were marked dead without leaving, and have neither returned nor been replaced. A new name replaces
  * the member that has been missing longest, also one that is only suspected so far, because a pod may be replaced
- * faster than it is marked dead. Any thread.
+ * faster than it is marked dead. The loop reports events and any thread checks for problems; its monitor guards its
+ * state.
  */
 final class LostMembers {
 

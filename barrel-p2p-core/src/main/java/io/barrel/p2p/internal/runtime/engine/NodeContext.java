@@ -59,7 +59,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the components of a node work with, from one start to the next stop: its files, keys, socket and threads. The
- * {@link NodeEngine} closes them.
+ * {@link NodeEngine} closes them. Any thread may read its fields, which are final. Only the loop changes the atomic
+ * incarnation.
  */
 public final class NodeContext {
 

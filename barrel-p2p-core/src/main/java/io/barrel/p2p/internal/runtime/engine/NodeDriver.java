@@ -74,7 +74,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives a node's machines and link table: feeds them link and timer events and applies their effects. On the loop. */
+/**
+ * Drives a node's machines and link table: feeds them link and timer events and applies their effects. It is confined
+ * to the loop, except for the methods marked "Any thread", which read final or volatile fields.
+ */
 final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");

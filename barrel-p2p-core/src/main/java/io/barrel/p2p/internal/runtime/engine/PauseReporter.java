@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
 
 /**
  * Reports the pauses of a node: each to a timer, a long one to the log, and a series as a problem. Times are in
- * milliseconds. On the loop, unless noted.
+ * milliseconds. The loop calls it and writes the volatile series, which any thread reads.
  */
 final class PauseReporter implements PauseDetector.Listener {
 

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** What all runs of a node share: configuration, the application's listeners and handlers, and counters. Any thread. */
+/**
+ * What all runs of a node share: configuration, the application's listeners and handlers, and counters. Any thread may
+ * use it: its fields are final, and each of their objects guards its own state.
+ */
 public final class SharedState {
 
     /** The configuration. */

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Publishes immutable snapshots of the overlay, which any thread may read, and then the events that led to them. On
- * the loop.
+ * Publishes immutable snapshots of the overlay, which any thread may read, and then the events that led to them. The
+ * loop writes the snapshots to volatile fields; all other state is confined to it, or guards itself.
  */
 final class SnapshotPublisher {
 

@@ -33,7 +33,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks DNS which instances serve, for the {@link Bootstrap} of a node, until DNS lists this one as ready. Any thread.
+ * Asks DNS which instances serve, for the {@link Bootstrap} of a node, until DNS lists this one as ready. A
+ * {@code -discovery} thread asks, and the loop writes the answers to volatile fields that any thread reads. Its monitor
+ * guards the marker and the changes from and to waiting; the stage is atomic because the loop, which must not wait for
+ * the disk, ends the tentative one.
  */
 public final class BootstrapMonitor {
 

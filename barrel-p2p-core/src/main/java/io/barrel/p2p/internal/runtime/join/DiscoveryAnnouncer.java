@@ -12,7 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps this node registered with the discovery backends, from its start until it leaves. Any thread. */
+/**
+ * Keeps this node registered with the discovery backends, from its start until it leaves. Any thread may call it; its
+ * state is confined to the {@code -announcement} thread, which calls the backends.
+ */
 public final class DiscoveryAnnouncer {
 
     /** How long the start waits until the node is announced, because a file server may not answer at all. */

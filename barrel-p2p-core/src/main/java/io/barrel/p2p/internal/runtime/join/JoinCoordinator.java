@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds a contact (seed node) to join through, and passes it to the membership machine. Confined to the loop. */
+/**
+ * Finds a contact (seed node) to join through, and passes it to the membership machine. It is confined to the loop,
+ * which writes the results of searches to volatile fields for any thread to read.
+ */
 public final class JoinCoordinator {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.OverlayContacts");

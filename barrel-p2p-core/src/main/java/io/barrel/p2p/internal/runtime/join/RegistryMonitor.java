@@ -38,7 +38,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this node's row in a registry, and compares the other rows with the members and new peers. On the loop. */
+/**
+ * Keeps this node's row in a registry, and compares the other rows with the members and new peers. Its state is
+ * confined to the loop. The {@code -announcement} thread makes the calls that block, and hands their results to the
+ * loop.
+ */
 public final class RegistryMonitor implements RegistryCheck {
 
     private static final long TICK_MILLIS = 1_000;

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs tasks that block on the disk, and reports a problem while one of them hangs. The task is left alone, because an
- * {@code fsync} cannot be cancelled and may still succeed. Any thread.
+ * {@code fsync} cannot be cancelled and may still succeed. Any thread may submit tasks. The disk's thread and the loop
+ * share two atomic counters, and the loop writes the volatile result.
  */
 public final class DiskWatchdog implements Executor {
 

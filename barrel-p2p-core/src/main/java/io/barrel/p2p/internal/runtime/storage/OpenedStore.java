@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The opened store of a node, and the entries that were loaded at the start. */
+/**
+ * The opened store of a node, and the entries that were loaded at the start. The thread that starts the node loads and
+ * takes the entries, which an atomic reference hands out once.
+ */
 public final class OpenedStore {
 
     private final EntryStore store;

@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls the {@link SharedStore} on its thread, one call after the other, and returns the results to the loop. */
+/**
+ * Calls the {@link SharedStore} on its thread, one call after the other, and returns the results to the loop. Each
+ * field is confined to the loop or to the {@code -database} thread, except for a volatile flag that the stopping thread
+ * sets.
+ */
 final class SharedStoreCalls {
 
     /** After this time without a result the store counts as down, though the call goes on. */

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Reports that the disk fails, and each file of entries that were set aside, until it is deleted. Any thread. */
+/**
+ * Reports that the disk fails, and each file of entries that were set aside, until it is deleted. The loop, the
+ * {@code -store} thread and the checks for problems call it; the files are in a concurrent set.
+ */
 public final class StoreProblems {
 
     private final Problems problems;

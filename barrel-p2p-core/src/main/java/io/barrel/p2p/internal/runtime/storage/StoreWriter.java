@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes changed entries to the store by {@link GroupCommit}. The loop never waits for the disk. On the loop, unless
- * noted.
+ * Writes changed entries to the store by {@link GroupCommit}. The loop never waits for the disk. Its state is confined
+ * to the loop, which hands one batch at a time to the {@code -store} thread. That thread takes over the rest when the
+ * loop has ended. A backup and the stop each set a volatile flag.
  */
 public final class StoreWriter {
 

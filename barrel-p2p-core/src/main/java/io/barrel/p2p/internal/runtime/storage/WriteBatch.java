@@ -16,9 +16,10 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 
 /**
- * The changes of one transaction, the last one of each key, and the requests that wait for them. An entry that is
- * added and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk
- * fails. On the loop.
+ * The changes of one transaction, the last one of each key, and the requests that wait for them. An entry that is added
+ * and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk fails. The
+ * loop fills it, and leaves its changes alone while the {@code -store} thread writes them. That thread removes the
+ * entries to set aside from a concurrent deque.
  */
 final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
 

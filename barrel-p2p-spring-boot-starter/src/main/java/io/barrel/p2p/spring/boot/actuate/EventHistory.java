@@ -16,7 +16,8 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /**
  * The last events of a node. The oldest of the most frequent type are evicted first, so that a flood of one type leaves
- * the others. They are kept as long as the application runs, also when the node is restarted. Any thread.
+ * the others. They are kept as long as the application runs, also when the node is restarted. The {@code -events}
+ * thread records them and any thread reads them, under the monitor of their deque.
  */
 @RegisterReflectionForBinding(EventsDescriptor.class)
 final class EventHistory implements EndpointContributor, AutoCloseable {

@@ -5,7 +5,10 @@ import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a request is meant for this node. Requests for other nodes are never forwarded. Any thread. */
+/**
+ * Decides whether a request is meant for this node. Requests for other nodes are never forwarded. Any thread may call
+ * it; the last name is volatile.
+ */
 final class TargetNode {
 
     /** Misdirected Request, which a client may repeat whatever its method (RFC 9110, 15.5.20). */

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Queries every member for its neighbours. There is one collection at a time, and its result is reused briefly, so that
- * many callers do not cause more requests. Any thread. Blocks until the members have responded, for {@link #TIMEOUT} at
- * most, and before that until a running collection has ended.
+ * many callers do not cause more requests. Any thread may call it; a lock guards the result. Blocks until the members
+ * have responded, for {@link #TIMEOUT} at most, and before that until a running collection has ended.
  */
 final class TopologyCollector {
 

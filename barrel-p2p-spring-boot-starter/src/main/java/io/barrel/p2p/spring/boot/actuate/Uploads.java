@@ -15,7 +15,8 @@ import org.springframework.core.io.InputStreamSource;
 /**
  * The bodies of imports that are in progress. Spring Boot gives an operation only a JSON object, which it has read
  * whole. So a filter leaves JSON Lines unread here, and passes on an object with a key for them. The operation reads
- * them as a stream, after access has been checked as for any other. Any thread.
+ * them as a stream, after access has been checked as for any other. Any thread may call it; the bodies are in a
+ * concurrent map.
  */
 final class Uploads {
 

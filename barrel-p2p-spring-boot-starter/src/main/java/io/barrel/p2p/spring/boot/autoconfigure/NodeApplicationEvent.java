@@ -6,7 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.PayloadApplicationEvent;
 
 /**
- * The application event that carries a node event, and remembers which listener methods have been called for it.
+ * The application event that carries a node event, and remembers which listener methods have been called for it. They
+ * are in a concurrent set, because a multicaster may call them on several threads.
  *
  * @param <T> the type of the node's event
  */

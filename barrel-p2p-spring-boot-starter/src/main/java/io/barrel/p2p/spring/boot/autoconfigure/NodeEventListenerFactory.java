@@ -21,7 +21,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 /**
  * Creates the listeners for those {@link EventListener} methods that can receive an event of the node. If one throws on
  * such an event, the exception is logged and the listeners after it are still called, with any multicaster. On other
- * events the exception is thrown as usual.
+ * events the exception is thrown as usual. The thread that starts the context adds listeners to a copy-on-write list,
+ * which the threads that deliver events read.
  */
 final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
 

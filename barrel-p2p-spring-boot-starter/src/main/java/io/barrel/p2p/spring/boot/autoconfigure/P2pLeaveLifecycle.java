@@ -21,7 +21,8 @@ import org.springframework.context.SmartLifecycle;
  * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still
  * finishes requests. Work exclusive to this node is drained first, because another node takes it over as soon as this
  * one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That bean also starts the node; this
- * one only remembers that the node has to leave.
+ * one only remembers that the node has to leave. Spring's threads start and stop it, and share a volatile flag. Each
+ * step of the stop begins on the thread that completes the one before, or on that of the timeouts.
  */
 final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 

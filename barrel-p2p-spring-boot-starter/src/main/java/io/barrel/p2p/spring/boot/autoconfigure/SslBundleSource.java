@@ -23,7 +23,10 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
-/** Takes a node's TLS certificate from an SSL bundle: its key entry, without the chain, which peers do not check. */
+/**
+ * Takes a node's TLS certificate from an SSL bundle: its key entry, without the chain, which peers do not check. Its
+ * monitor serializes the updates, and their calls of the listeners. Any thread reads the volatile certificate.
+ */
 final class SslBundleSource implements CertificateSource {
 
     private static final String PROPERTY = "tls.ssl-bundle";

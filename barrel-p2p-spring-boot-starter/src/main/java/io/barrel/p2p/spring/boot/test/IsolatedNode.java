@@ -10,7 +10,10 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
-/** A bean of each test context whose node uses no cluster but those of this JVM's tests. It can empty that node. */
+/**
+ * A bean of each test context whose node uses no cluster but those of this JVM's tests. It can empty that node. Test
+ * threads share the copy-on-write list of open contexts.
+ */
 final class IsolatedNode implements DisposableBean {
 
     static final String REFUSAL = "@P2pCleanStart deletes a node's maps, reminders and jobs, so the node must be"

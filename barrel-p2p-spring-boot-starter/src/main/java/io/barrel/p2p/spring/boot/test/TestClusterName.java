@@ -16,7 +16,8 @@ import org.springframework.jdbc.BadSqlGrammarException;
 
 /**
  * The cluster name under which the node of a test uses a database that others may use too. It is unique to the JVM. A
- * context that replaces a closed one gets the same name, and so finds its maps and reminders.
+ * context that replaces a closed one gets the same name, and so finds its maps and reminders. Any thread may start or
+ * close a context; the monitor of the copy-on-write list of names guards the choice of a free one.
  */
 final class TestClusterName implements DisposableBean {
 

@@ -8,7 +8,7 @@ import org.springframework.context.event.ContextClosedEvent;
 /**
  * Lets the thread that starts or closes a context use its in-memory cluster: Spring keeps contexts for tests on other
  * threads, and closes the last ones when the JVM ends. Takes the place of the bean that makes a node leave and waits
- * for that in real time; this node leaves when it stops.
+ * for that in real time; this node leaves when it stops. Those threads share only a volatile flag.
  */
 final class VirtualTimeLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
 

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The readiness of a node, as the list of reasons against it. Health, the endpoint and the log show that list, also
  * while the {@link ReadinessGate} delays the start. Problems have no part in it. The rules are in
- * {@link ReadinessSnapshot}, and the transitions in {@link #advance}. Any thread.
+ * {@link ReadinessSnapshot}, and the transitions in {@link #advance}. Any thread may read it. The checks for problems
+ * and the threads that publish a readiness state write its volatile fields; its monitor serializes the transitions.
  */
 public final class NodeReadiness {
 

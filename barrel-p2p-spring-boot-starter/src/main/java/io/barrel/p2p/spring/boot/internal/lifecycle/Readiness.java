@@ -11,7 +11,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Whether the application accepts traffic, according to {@link ReadinessState}. Only {@code SpringApplication}
- * publishes that state: a context that was started in another way accepts traffic from the start. Any thread.
+ * publishes that state: a context that was started in another way accepts traffic from the start. Any thread may call
+ * it; its fields are volatile, and it takes no lock.
  */
 public final class Readiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 

@@ -17,7 +17,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Reports what the beans of one context do not share with other instances of the application. While there is no other
- * instance, all findings are advice that is not logged. A finding stays, because every fix needs a restart.
+ * instance, all findings are advice that is not logged. A finding stays, because every fix needs a restart. Request
+ * threads set a volatile flag; the lock under which checks run guards the findings.
  */
 public final class LocalState implements SmartInitializingSingleton {
 
