@@ -76,21 +76,30 @@ final class TestNodes {
 
     static NodeMachine node(
             long incarnation, LongSupplier wall, NodeLinks links, RandomGenerator random, Consumer<Object> outputs) {
+        return node(settings(incarnation), wall, links, random, outputs);
+    }
+
+    static NodeMachine node(
+            NodeSettings settings, LongSupplier wall, NodeLinks links, RandomGenerator random, Consumer<Object> outputs) {
         NodePorts ports = new NodePorts(
                 node -> 0,
                 links,
-                new RevocationRegistry(SELF.node(), "c", List.of()),
+                new RevocationRegistry(settings.self().node(), "c", List.of()),
                 ADDRESS::equals,
                 wall,
                 random,
                 random,
                 new NodeMemory(Long.MAX_VALUE, Long.MAX_VALUE));
-        return new NodeMachine(settings(incarnation), ports, RecordingDriver.create(outputs));
+        return new NodeMachine(settings, ports, RecordingDriver.create(outputs));
     }
 
     static NodeSettings settings(long incarnation, PartConfig... stateConfigs) {
+        return settings(SELF, incarnation, stateConfigs);
+    }
+
+    static NodeSettings settings(Peer self, long incarnation, PartConfig... stateConfigs) {
         return new NodeSettings(
-                SELF,
+                self,
                 incarnation,
                 Map.of(),
                 HyParViewConfig.DEFAULT,
@@ -101,7 +110,7 @@ final class TestNodes {
                 RelayConfig.DEFAULT,
                 true,
                 List.of((settings, clock, random, effects) -> new LwwMapState(
-                        MAP, settings.replica(), SELF.node(), clock, random, effects.apply(LwwMapState.PREFIX + MAP))),
+                        MAP, settings.replica(), self.node(), clock, random, effects.apply(LwwMapState.PREFIX + MAP))),
                 375,
                 1_500,
                 30_000,

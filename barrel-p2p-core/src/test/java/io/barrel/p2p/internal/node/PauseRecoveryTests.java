@@ -1,0 +1,225 @@
+package io.barrel.p2p.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.base.clock.LocalHealth;
+import io.barrel.p2p.internal.node.LinkedMachines.Node;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of docs/contributing/protocol.md, Local health, for one of three nodes. */
+class PauseRecoveryTests {
+
+    private static final Predicate<NodeInput.Received> ALL = message -> true;
+    private static final Predicate<NodeInput.Received> NONE = message -> false;
+
+    private final LinkedMachines cluster = new LinkedMachines();
+    private final Node a = cluster.add("a");
+    private final Node b = cluster.add("b");
+    private final Node node = cluster.add("node");
+    private final LocalHealth health = node.machine.clock().pauses().health();
+
+    private void pause(long millis) {
+        node.pause(millis);
+        cluster.run(millis);
+    }
+
+    private boolean mayBeReplaced() {
+        return health.mayBeReplaced(cluster.now);
+    }
+
+    private boolean holdsRunsBack() {
+        return health.awaitsAcknowledgement(cluster.now);
+    }
+
+    private static Predicate<NodeInput.Received> syncOf(String replica) {
+        return received -> received.message() instanceof ReplicaFrame frame
+                && frame.replica().equals(replica);
+    }
+
+    private static Predicate<NodeInput.Received> from(Node sender) {
+        return received -> received.from().equals(sender.peer);
+    }
+
+    /** The session ids of the pings to a, which are times. */
+    private List<Long> pings() {
+        return node.sent.stream()
+                .filter(send -> send.to().equals(a.peer.node()) && send.message() instanceof ReplicaFrame)
+                .map(send -> send.message(ReplicaFrame.class).message())
+                .filter(ReplicaMessage.Compare.class::isInstance)
+                .map(ReplicaMessage::session)
+                .filter(session -> session > 0 && session <= cluster.now)
+                .toList();
+    }
+
+    @Test
+    void pauseOfOneSecondDegradesANodeUntilOneHealthyNeighbourAnswers() {
+        node.delays = ALL;
+        pause(995);
+        assertThat(health.isDegraded()).isFalse();
+
+        pause(1_000);
+        assertThat(health.isDegraded()).isTrue();
+        assertThat(holdsRunsBack()).isTrue();
+        assertThat(mayBeReplaced()).isFalse();
+
+        node.delays = from(b);
+        cluster.run(300);
+        assertThat(health.isDegraded()).isFalse();
+        assertThat(holdsRunsBack()).isFalse();
+    }
+
+    @Test
+    void degradedNodePingsEvery250MillisecondsAndHasAShortHeartbeat() {
+        node.delays = ALL;
+        pause(1_000);
+        long resumedAt = cluster.now;
+        cluster.run(600);
+
+        assertThat(pings()).containsExactly(resumedAt, resumedAt + 250, resumedAt + 500);
+        assertThat(node.timers.get(new NodeTimer.Heartbeat())).isLessThanOrEqualTo(cluster.now + 25);
+    }
+
+    @Test
+    void nodeWithoutOtherMembersIsNeverDegraded() {
+        LinkedMachines alone = new LinkedMachines();
+        Node only = alone.add("only");
+        only.pause(10_000);
+        alone.run(10_000);
+
+        assertThat(only.machine.clock().pauses().health().isDegraded()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shortPauseDegradesOnlyRightAfterANeighbourIsLostToSilence(boolean atOnce) {
+        node.delays = ALL;
+        node.handle(new NodeInput.Unlinked(a.peer.node(), MembershipInput.Loss.FAILED, false, false));
+        cluster.run(atOnce ? 45 : 50);
+        pause(200);
+
+        assertThat(health.isDegraded()).isEqualTo(atOnce);
+    }
+
+    @Test
+    void answerToAPingFromBeforeTheLastPauseDoesNotEndTheDegradation() {
+        pause(1_000);
+        a.delays = ALL;
+        b.delays = ALL;
+        pause(1_000);
+
+        assertThat(holdsRunsBack()).isFalse();
+        assertThat(health.isDegraded()).isTrue();
+    }
+
+    @Test
+    void degradedNeighboursAcknowledgeOnlyTogether() {
+        a.delays = ALL;
+        b.delays = ALL;
+        a.pause(1_000);
+        b.pause(1_000);
+        pause(1_000);
+        // They stay degraded, because they get no answers themselves.
+        a.delays = received -> received.message() instanceof ReplicaFrame frame
+                && frame.message() instanceof ReplicaMessage.Differences;
+        cluster.run(600);
+        assertThat(health.isDegraded()).isTrue();
+
+        b.delays = a.delays;
+        cluster.run(300);
+        assertThat(health.isDegraded()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ClaimReplica.NAME, ScheduleReplica.NAME})
+    void nodeThatMayBeReplacedWaitsUntilItHasCaughtUp(String replica) {
+        node.delays = syncOf(replica);
+        pause(2_500);
+        cluster.run(1_000);
+        assertThat(mayBeReplaced()).isTrue();
+
+        node.delays = NONE;
+        cluster.run(100);
+        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.isDegraded()).isFalse();
+        assertThat(health.hasTimedOut()).isFalse();
+    }
+
+    @Test
+    void nodeWhoseLinkHasChangedCatchesUpFirstAndKeepsItsSeats() {
+        node.delays = syncOf(ScheduleReplica.NAME);
+        pause(1_000);
+        node.handle(new NodeInput.Relinked(a.peer.node(), LinkedMachines.INCARNATION, null, true));
+        cluster.run(1_000);
+        assertThat(holdsRunsBack()).isTrue();
+        assertThat(mayBeReplaced()).isFalse();
+
+        node.delays = NONE;
+        cluster.run(100);
+        assertThat(health.isDegraded()).isFalse();
+    }
+
+    @Test
+    void nodeThatLacksAnAnnouncedBroadcastCatchesUpOnce() {
+        pause(1_000);
+        node.sent.clear();
+        GossipMessage announced = new GossipMessage.IHave(List.of(new GossipMessage.Announcement(new MessageId(1, 2), 1)));
+        node.handle(new NodeInput.Received(b.peer, new GossipFrame(GossipFrame.NO_EDGE, announced)));
+        cluster.run(LinkedMachines.STEP_MILLIS);
+        assertThat(health.isDegraded()).isTrue();
+
+        cluster.run(100);
+        assertThat(node.machine.gossip().isMissingBroadcasts()).isTrue();
+        assertThat(health.isDegraded()).isFalse();
+    }
+
+    @Test
+    void throttlingAddsUpForADegradedNode() {
+        node.delays = ALL;
+        pause(1_000);
+        for (int i = 0; i < 100; i++) {
+            pause(150);
+        }
+        assertThat(mayBeReplaced()).isTrue();
+    }
+
+    @Test
+    void waitEndsAfterTheArrivalTimeoutOfRunningTime() {
+        node.delays = ALL;
+        pause(2_500);
+        cluster.run(19_000);
+        pause(5_000);
+        cluster.run(900);
+        assertThat(mayBeReplaced()).isTrue();
+
+        cluster.run(100);
+        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.isDegraded()).isFalse();
+    }
+
+    @Test
+    void nodeThatHasTimedOutIgnoresPausesWhileItHasNoNeighbour() {
+        node.delays = ALL;
+        pause(2_500);
+        cluster.run(19_900);
+        for (Node other : List.of(a, b)) {
+            node.handle(new NodeInput.Unlinked(other.peer.node(), MembershipInput.Loss.FAILED, false, false));
+        }
+        cluster.run(200);
+        assertThat(health.hasTimedOut()).isTrue();
+
+        pause(2_500);
+        assertThat(health.isDegraded()).isFalse();
+    }
+}
