@@ -1,8 +1,10 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.internal.base.clock.HealthState;
 import io.barrel.p2p.internal.base.clock.LocalHealth;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
+import io.barrel.p2p.internal.node.RecoveryPings.Acknowledgement;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.replica.CatchUp;
@@ -13,17 +15,15 @@ import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.wire.NodeId;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Restores the {@link LocalHealth} of a node that has paused (docs/contributing/protocol.md, Local health). It pings
- * the neighbours, and if the node may have been replaced, it catches up on members, claims and schedules. On the loop.
+ * Moves a node that has paused through the {@link HealthState}s (docs/contributing/protocol.md, Local health). It pings
+ * the neighbours, and if the node may have been replaced or is behind, it catches up on members, claims and schedules.
+ * On the loop.
  */
 final class PauseRecovery {
 
@@ -32,8 +32,6 @@ final class PauseRecovery {
 
     /** Shorter gaps are throttling. One of this length degrades a node if it follows the loss of a link at once. */
     private static final long SHORT_PAUSE_MILLIS = 200;
-
-    private static final long PING_MILLIS = 250;
 
     private final MachineContext context;
     private final LocalHealth health;
@@ -45,21 +43,10 @@ final class PauseRecovery {
     private final BooleanSupplier isMissingBroadcasts;
     private final LongConsumer ping;
     private final long timeoutMillis;
-
-    /** For each neighbour, when the latest ping was sent that it has answered. */
-    private final Map<NodeId, Long> acknowledged = new TreeMap<>();
-
-    /** When the latest ping was sent that a neighbour has answered while it was not degraded itself. */
-    private long answeredByHealthy = Long.MIN_VALUE;
+    private final RecoveryPings pings = new RecoveryPings();
 
     /** The neighbours from which this node catches up; empty until they are chosen. */
     private Set<NodeId> sources = Set.of();
-
-    /** The most neighbours that this node has had since it last timed out. */
-    private int usualNeighbours;
-
-    /** Whether claims and schedules were told that this node may have been replaced. */
-    private boolean catchingUp;
 
     /** Whether broadcasts may have been lost with a link since the pause, or were only announced. */
     private boolean behind;
@@ -67,11 +54,7 @@ final class PauseRecovery {
     private long lastInputAt;
     private long resumedAt;
     private long caughtUpAt = Long.MIN_VALUE;
-    private long nextPingAt;
     private long linkLostAt = Long.MIN_VALUE;
-
-    /** Pings from before this time prove nothing. */
-    private long pingsFrom;
 
     /** For how long the node has run without progress. */
     private long waitedMillis;
@@ -117,8 +100,10 @@ final class PauseRecovery {
         long paused = pause == null ? 0 : pause.millis();
         // How much of a gap the node ran is unknown. Counting one heartbeat lets even the slowest node time out.
         long ran = pause == null ? now - lastInputAt : HEARTBEAT_MILLIS;
-        usualNeighbours = Math.max(usualNeighbours, overlay.activeCount());
-        health.setTimedOut(health.hasTimedOut() && overlay.activeCount() == 0);
+        pings.onNeighbourCount(overlay.activeCount());
+        if (health.hasTimedOut() && overlay.activeCount() > 0) {
+            health.recover();
+        }
         long minMillis = hasJustLostLink(lastInputAt) ? SHORT_PAUSE_MILLIS : PauseDetector.PAUSE_MILLIS;
         if (paused >= minMillis && states.peerCount() > 0 && !health.hasTimedOut()) {
             onResumed(paused, now);
@@ -139,8 +124,7 @@ final class PauseRecovery {
 
     private void onResumed(long paused, long now) {
         if (!health.isDegraded() || paused >= PauseDetector.FAILOVER_MILLIS) {
-            pingsFrom = now;
-            acknowledged.clear();
+            pings.discardBefore(now);
         }
         if (!health.isDegraded()) {
             long silentSince = hasJustLostLink(lastInputAt) ? linkLostAt - context.settings.idleMillis() : now - paused;
@@ -149,27 +133,27 @@ final class PauseRecovery {
             scheduleHeartbeat();
         }
         resumedAt = now;
-        nextPingAt = now;
+        pings.makeDue(now);
     }
 
     private void review(long now) {
-        if (now >= nextPingAt) {
-            nextPingAt = now + PING_MILLIS;
+        if (pings.pollDue(now)) {
             ping.accept(now);
             wakeStates();
         }
-        if (!catchingUp && health.mayBeReplaced(now)) {
+        if (health.state() == HealthState.OVERDUE) {
             // The seats are lost first, however soon the wait ends.
-            catchingUp = true;
+            health.onSeatsGivenUp();
             wakeStates();
         } else if (states.peerCount() == 0) {
-            recover();
+            health.recover();
+            endCatchUp();
         } else if (waitedMillis >= timeoutMillis) {
-            usualNeighbours = 0;
-            health.setTimedOut(true);
-            recover();
+            pings.onTimedOut();
+            health.timeOut();
+            endCatchUp();
         } else if (!sources.isEmpty() && pollReplicas(now)) {
-            health.onCaughtUp();
+            health.onCaughtUp(now);
             endCatchUp();
         }
     }
@@ -189,9 +173,9 @@ final class PauseRecovery {
                 health.requireAcknowledgement();
             }
             behind = true;
-            acknowledged.remove(peer);
+            pings.discardAnswersOf(peer);
             sources = sources.contains(peer) ? Set.of() : sources;
-            nextPingAt = context.now;
+            pings.makeDue(context.now);
         }
     }
 
@@ -213,55 +197,41 @@ final class PauseRecovery {
     /** Takes a message of the roster, which may answer a ping. */
     void onRosterFrame(NodeId from, ReplicaFrame frame) {
         long sentAt = frame.message().session();
-        boolean isAnswer =
-                frame.message() instanceof ReplicaMessage.Differences && sentAt >= pingsFrom && sentAt <= context.now;
-        if (!health.isDegraded() || !isAnswer || !overlay.isActive(from)) {
-            return;
-        }
-        acknowledged.put(from, sentAt);
-        long answeredByAll = Collections.min(acknowledged.values());
-        if (!frame.degraded() && sentAt > answeredByHealthy) {
-            answeredByHealthy = sentAt;
-            onAcknowledged(Set.of(from), sentAt, detectionMillis());
-        } else if (answeredByAll > answeredByHealthy
-                && acknowledged.size() >= Math.min(usualNeighbours, states.peerCount())) {
-            // Nodes that paused together may have been replaced together, so only all neighbours count. They accuse
-            // nobody for two idle timeouts after their own pauses.
-            onAcknowledged(acknowledged.keySet(), answeredByAll, detectionMillis() + 2 * context.settings.idleMillis());
+        boolean isAnswer = frame.message() instanceof ReplicaMessage.Differences && sentAt <= context.now;
+        if (health.isDegraded() && isAnswer && overlay.isActive(from)) {
+            Acknowledgement acknowledgement = pings.onAnswer(from, sentAt, frame.degraded(), states.peerCount());
+            if (acknowledgement != null) {
+                onAcknowledged(acknowledgement, context.now);
+            }
         }
     }
 
-    private void onAcknowledged(Set<NodeId> peers, long sentAt, long presentMillis) {
-        long now = context.now;
+    private void onAcknowledged(Acknowledgement acknowledgement, long now) {
         // The answer of one neighbour does not bring the broadcasts that wait in the link of another.
         behind |= caughtUpAt < resumedAt && isMissingBroadcasts.getAsBoolean();
         // While the node keeps its seats, an answer counts only once it has what it has missed.
-        if (!behind || catchingUp) {
-            health.onAcknowledged(sentAt, presentMillis, now);
+        if (!behind || health.state() == HealthState.POSSIBLY_REPLACED) {
+            // Degraded neighbours accuse nobody for two idle timeouts after their own pauses.
+            long graceMillis = acknowledgement.byDegraded() ? 2 * context.settings.idleMillis() : 0;
+            health.onAcknowledged(acknowledgement.sentAt(), detectionMillis() + graceMillis, now);
         }
-        if (!behind && !health.mayBeReplaced(now)) {
+        if (!behind && health.state() == HealthState.DEGRADED) {
             waitedMillis = 0;
-            if (sentAt >= resumedAt) {
+            if (acknowledgement.sentAt() >= resumedAt) {
                 health.recover();
             }
             wakeStates();
         } else if (sources.isEmpty()) {
-            sources = Set.copyOf(peers);
-            replicas.forEach(replica -> replica.require(peers));
+            sources = Set.copyOf(acknowledgement.peers());
+            replicas.forEach(replica -> replica.require(acknowledgement.peers()));
             pollReplicas(now);
         }
-    }
-
-    private void recover() {
-        health.recover();
-        endCatchUp();
     }
 
     private void endCatchUp() {
         behind = false;
         caughtUpAt = context.now;
-        nextPingAt = context.now;
-        catchingUp = false;
+        pings.makeDue(context.now);
         sources = Set.of();
         wakeStates();
     }

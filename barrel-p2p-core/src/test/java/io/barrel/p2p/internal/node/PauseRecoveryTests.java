@@ -35,14 +35,6 @@ class PauseRecoveryTests {
         cluster.run(millis);
     }
 
-    private boolean mayBeReplaced() {
-        return health.mayBeReplaced(cluster.now);
-    }
-
-    private boolean holdsRunsBack() {
-        return health.awaitsAcknowledgement(cluster.now);
-    }
-
     private static Predicate<NodeInput.Received> syncOf(String replica) {
         return received -> received.message() instanceof ReplicaFrame frame
                 && frame.replica().equals(replica);
@@ -71,13 +63,13 @@ class PauseRecoveryTests {
 
         pause(1_000);
         assertThat(health.isDegraded()).isTrue();
-        assertThat(holdsRunsBack()).isTrue();
-        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isTrue();
+        assertThat(health.mayBeReplaced()).isFalse();
 
         node.delays = from(b);
         cluster.run(300);
         assertThat(health.isDegraded()).isFalse();
-        assertThat(holdsRunsBack()).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isFalse();
     }
 
     @Test
@@ -119,7 +111,7 @@ class PauseRecoveryTests {
         b.delays = ALL;
         pause(1_000);
 
-        assertThat(holdsRunsBack()).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isFalse();
         assertThat(health.isDegraded()).isTrue();
     }
 
@@ -147,11 +139,11 @@ class PauseRecoveryTests {
         node.delays = syncOf(replica);
         pause(2_500);
         cluster.run(1_000);
-        assertThat(mayBeReplaced()).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
 
         node.delays = NONE;
         cluster.run(100);
-        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
         assertThat(health.isDegraded()).isFalse();
         assertThat(health.hasTimedOut()).isFalse();
     }
@@ -162,8 +154,8 @@ class PauseRecoveryTests {
         pause(1_000);
         node.handle(new NodeInput.Relinked(a.peer.node(), LinkedMachines.INCARNATION, null, true));
         cluster.run(1_000);
-        assertThat(holdsRunsBack()).isTrue();
-        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isTrue();
+        assertThat(health.mayBeReplaced()).isFalse();
 
         node.delays = NONE;
         cluster.run(100);
@@ -191,7 +183,7 @@ class PauseRecoveryTests {
         for (int i = 0; i < 100; i++) {
             pause(150);
         }
-        assertThat(mayBeReplaced()).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
     }
 
     @Test
@@ -201,10 +193,10 @@ class PauseRecoveryTests {
         cluster.run(19_000);
         pause(5_000);
         cluster.run(900);
-        assertThat(mayBeReplaced()).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
 
         cluster.run(100);
-        assertThat(mayBeReplaced()).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
         assertThat(health.isDegraded()).isFalse();
     }
 

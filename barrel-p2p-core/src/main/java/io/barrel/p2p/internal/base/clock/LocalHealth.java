@@ -1,9 +1,12 @@
 package io.barrel.p2p.internal.base.clock;
 
 /**
- * What the pauses of a node mean for its work (docs/contributing/protocol.md, Local health). They add up until a member
- * acknowledges a later ping, because a node that runs only for moments may lose its links and be marked dead without
- * noticing. Times are monotonic milliseconds. On the loop, unless noted.
+ * The {@link HealthState} of a node, and what its pauses mean for its work (docs/contributing/protocol.md, Local
+ * health). They add up until a member acknowledges a later ping, because a node that runs only for moments may lose its
+ * links and be marked dead without noticing. Times are monotonic milliseconds.
+ *
+ * <p>The loop drives it. Other threads only call {@link #checkDeadline} and read the volatile state, so its monitor
+ * guards the changes of the state and the deadline while the node is degraded.
  */
 public final class LocalHealth {
 
@@ -12,19 +15,18 @@ public final class LocalHealth {
     /** The score of a starved node is back at zero when it has run for this long. */
     private static final long MAX_SCORE_MILLIS = 3_000;
 
+    private volatile HealthState state = HealthState.HEALTHY;
+
     /** When the unacknowledged pauses become too long, if the loop does not run before. */
     private volatile long deadline = NEVER;
 
-    private volatile boolean mayBeReplaced;
-
-    /** From when peers may have marked this node dead; {@link #NEVER} if it is healthy. */
-    private long presentUntil = NEVER;
+    /** From when peers may have marked this node dead. */
+    private long presentUntil;
 
     /** How much longer the node has to run before it goes on without an acknowledgement. */
     private long patienceMillis;
 
     private long acknowledgedAt = Long.MIN_VALUE;
-    private boolean timedOut;
 
     /** By how much the unacknowledged pauses outweigh the time in which the node ran. */
     private long scoreMillis;
@@ -34,13 +36,45 @@ public final class LocalHealth {
 
     LocalHealth() {}
 
-    /** Whether the node has paused, and has not recovered yet. */
+    /** The current state. Any thread. */
+    public HealthState state() {
+        return state;
+    }
+
+    /** Whether the node has paused, and has neither recovered nor timed out. */
     public boolean isDegraded() {
-        return presentUntil != NEVER;
+        HealthState current = state;
+        return current == HealthState.DEGRADED || current.mayBeReplaced();
+    }
+
+    /** Whether others may have taken over. Any thread, which must {@link #checkDeadline} first if it is not the loop. */
+    public boolean mayBeReplaced() {
+        return state.mayBeReplaced();
+    }
+
+    /** Whether the wait for a member has timed out, so that failure detection ignores further pauses. */
+    public boolean hasTimedOut() {
+        return state == HealthState.TIMED_OUT;
+    }
+
+    /** Whether the node has lately paused more than it ran, so that its dials may time out through its own fault. */
+    public boolean isStarved() {
+        return scoreMillis > 0;
+    }
+
+    /** Whether the node has just paused, and may have missed broadcasts or be unable to send any. */
+    public boolean awaitsAcknowledgement() {
+        return state == HealthState.DEGRADED && patienceMillis > 0;
+    }
+
+    /** The time up to which the node has read what its neighbours have sent. */
+    public long readUntil(long now) {
+        return isDegraded() ? acknowledgedAt : now;
     }
 
     /** A healthy node has paused. Its peers cannot mark it dead before that time. */
     public void degrade(long until) {
+        state = HealthState.DEGRADED;
         presentUntil = until;
         exceeded = false;
         requireAcknowledgement();
@@ -52,10 +86,10 @@ public final class LocalHealth {
     }
 
     /** Time has passed for a degraded node. Returns whether its unacknowledged pauses are too long. */
-    public boolean advance(long paused, long ran, long now) {
+    public synchronized boolean advance(long paused, long ran, long now) {
         boolean tooLong = now >= deadline || paused >= PauseDetector.FAILOVER_MILLIS;
         if (tooLong) {
-            mayBeReplaced = true;
+            becomeOverdue();
         }
         patienceMillis -= ran;
         scoreMillis = Math.max(0, Math.min(MAX_SCORE_MILLIS, scoreMillis + paused - ran));
@@ -64,7 +98,7 @@ public final class LocalHealth {
     }
 
     /** A ping of that time was acknowledged, so peers cannot mark this node dead for that long after it. */
-    public void onAcknowledged(long sentAt, long presentMillis, long now) {
+    public synchronized void onAcknowledged(long sentAt, long presentMillis, long now) {
         patienceMillis = 0;
         acknowledgedAt = sentAt;
         exceeded = false;
@@ -76,52 +110,53 @@ public final class LocalHealth {
     private void updateDeadline(long now) {
         exceeded |= scoreMillis >= PauseDetector.FAILOVER_MILLIS;
         deadline = exceeded ? presentUntil : Math.max(presentUntil, now + PauseDetector.FAILOVER_MILLIS - scoreMillis);
+        checkDeadline(now);
+    }
+
+    /**
+     * Makes a degraded node overdue if its deadline has passed. Any thread: one that wakes before the loop must not rely
+     * on a seat, and what it has seen must hold although the loop then reads an old acknowledgement.
+     */
+    public void checkDeadline(long now) {
+        if (now >= deadline) {
+            synchronized (this) {
+                if (now >= deadline) {
+                    becomeOverdue();
+                }
+            }
+        }
+    }
+
+    private void becomeOverdue() {
+        if (state == HealthState.DEGRADED) {
+            state = HealthState.OVERDUE;
+        }
+    }
+
+    /** An overdue node gives up its seats. */
+    public synchronized void onSeatsGivenUp() {
+        state = HealthState.POSSIBLY_REPLACED;
     }
 
     /** The node knows who has its work now, though it may go on pausing. */
-    public void onCaughtUp() {
-        mayBeReplaced = false;
+    public synchronized void onCaughtUp(long now) {
+        state = HealthState.DEGRADED;
+        checkDeadline(now);
     }
 
     /** Marks the node as healthy, and resets its score. */
     public void recover() {
-        presentUntil = NEVER;
+        end(HealthState.HEALTHY);
+    }
+
+    /** As {@link #recover}, for a node that has waited for a member in vain. */
+    public void timeOut() {
+        end(HealthState.TIMED_OUT);
+    }
+
+    private synchronized void end(HealthState next) {
+        state = next;
         deadline = NEVER;
         scoreMillis = 0;
-        mayBeReplaced = false;
-    }
-
-    /** Sets whether the node has waited for a member in vain, and has had no neighbour since. */
-    public void setTimedOut(boolean timedOut) {
-        this.timedOut = timedOut;
-    }
-
-    /** Whether the wait for a member has timed out, so that failure detection ignores further pauses. */
-    public boolean hasTimedOut() {
-        return timedOut;
-    }
-
-    /** Whether the node has lately paused more than it ran, so that its dials may time out through its own fault. */
-    public boolean isStarved() {
-        return scoreMillis > 0;
-    }
-
-    /** Whether the node has just paused, and may have missed broadcasts or be unable to send any. */
-    public boolean awaitsAcknowledgement(long now) {
-        return isDegraded() && patienceMillis > 0 && !mayBeReplaced(now);
-    }
-
-    /** The time up to which the node has read what its neighbours have sent. */
-    public long readUntil(long now) {
-        return isDegraded() ? acknowledgedAt : now;
-    }
-
-    /** Whether others may have taken over. Once any thread has seen that, it holds until the node has caught up. */
-    public boolean mayBeReplaced(long now) {
-        if (now >= deadline) {
-            mayBeReplaced = true;
-        }
-        // Another thread may set the flag just after a recovery.
-        return mayBeReplaced && deadline != NEVER;
     }
 }

@@ -251,7 +251,7 @@ public final class ClaimReplica extends OwnedState {
         if (catchingUp && startupGate.isOpen()) {
             view.onGateOpened(now());
         }
-        if (catchingUp != ports().pauses().health().mayBeReplaced(now())) {
+        if (catchingUp != ports().pauses().health().mayBeReplaced()) {
             catchingUp = !catchingUp;
             reviewAll();
         }

@@ -46,7 +46,13 @@ public final class ClaimView {
      * @param leased whether a lease decides who holds the seat, so that only a single long pause counts
      */
     public boolean isCurrent(boolean leased, long now, long wallMillis) {
-        return pauses.isFresh(now, wallMillis) && (leased || !health.mayBeReplaced(now));
+        return pauses.isFresh(now, wallMillis) && (leased || !checkOverdue(now));
+    }
+
+    /** The caller may have woken from a pause before the loop. */
+    private boolean checkOverdue(long now) {
+        health.checkDeadline(now);
+        return health.mayBeReplaced();
     }
 
     /** The seats that a single long pause has cost are released. */
@@ -60,7 +66,7 @@ public final class ClaimView {
      */
     public long vacancyMillis(GroupView group, long now) {
         long since = Math.max(group.vacantSince(), openSince);
-        return since < now && !health.mayBeReplaced(now) ? now - since : 0;
+        return since < now && !checkOverdue(now) ? now - since : 0;
     }
 
     void onGateOpened(long now) {

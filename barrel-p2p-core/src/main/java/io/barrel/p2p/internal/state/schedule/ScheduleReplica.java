@@ -224,7 +224,7 @@ public final class ScheduleReplica implements DurableState {
             reminders.suspend(suspended);
         }
         // After a pause, runs wait for a neighbour: one that no peer learns of would be repeated after a failover.
-        if (!ports.pauses().health().awaitsAcknowledgement(now)) {
+        if (!ports.pauses().health().awaitsAcknowledgement()) {
             review();
             scheduleWakeup();
         }

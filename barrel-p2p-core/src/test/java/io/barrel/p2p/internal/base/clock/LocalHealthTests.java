@@ -29,17 +29,18 @@ class LocalHealthTests {
     }
 
     private boolean mayBeReplaced(long time) {
-        return health.mayBeReplaced(time);
+        health.checkDeadline(time);
+        return health.mayBeReplaced();
     }
 
     @Test
     void onePauseOfTwoAndAHalfSecondsIsTooLong() {
         assertThat(pause(2_499)).isFalse();
-        assertThat(mayBeReplaced(now)).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
         health.recover();
 
         assertThat(pause(2_500)).isTrue();
-        assertThat(mayBeReplaced(now)).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
     }
 
     @Test
@@ -47,10 +48,10 @@ class LocalHealthTests {
         pause(1_500);
         pause(1_000);
         run(1_475);
-        assertThat(mayBeReplaced(now)).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
 
         run(25);
-        assertThat(mayBeReplaced(now)).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
     }
 
     @Test
@@ -61,7 +62,7 @@ class LocalHealthTests {
             run(1_000);
             assertThat(health.isStarved()).isFalse();
         }
-        assertThat(mayBeReplaced(now)).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
     }
 
     @Test
@@ -70,7 +71,7 @@ class LocalHealthTests {
             pause(2_000);
             health.onAcknowledged(now, DETECTION_MILLIS, now);
         }
-        assertThat(mayBeReplaced(now)).isFalse();
+        assertThat(health.mayBeReplaced()).isFalse();
     }
 
     @Test
@@ -79,10 +80,10 @@ class LocalHealthTests {
         assertThat(mayBeReplaced(DETECTION_MILLIS)).isTrue();
 
         health.onAcknowledged(now, DETECTION_MILLIS, now);
-        assertThat(mayBeReplaced(now)).isTrue();
+        assertThat(health.mayBeReplaced()).isTrue();
 
-        health.onCaughtUp();
-        assertThat(mayBeReplaced(now)).isFalse();
+        health.onCaughtUp(now);
+        assertThat(health.mayBeReplaced()).isFalse();
         assertThat(health.isDegraded()).isTrue();
     }
 
@@ -91,10 +92,10 @@ class LocalHealthTests {
         pause(1_000);
         run(2_475);
         pause(1_000);
-        assertThat(health.awaitsAcknowledgement(now)).isTrue();
+        assertThat(health.awaitsAcknowledgement()).isTrue();
 
         run(25);
-        assertThat(health.awaitsAcknowledgement(now)).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isFalse();
     }
 
     @Test
@@ -103,7 +104,7 @@ class LocalHealthTests {
         run(100);
         health.onAcknowledged(1_050, DETECTION_MILLIS, now);
         assertThat(health.readUntil(now)).isEqualTo(1_050);
-        assertThat(health.awaitsAcknowledgement(now)).isFalse();
+        assertThat(health.awaitsAcknowledgement()).isFalse();
 
         health.recover();
         assertThat(health.readUntil(now)).isEqualTo(1_100);
