@@ -148,7 +148,9 @@ class StreamsTests extends LocalNodesTest {
                 }
                 stream.output().close();
                 // Without a thread that waits for it, the answer is passed to the threads for replies.
-                return ForkJoinPool.commonPool().submit(() -> stream.input().read()).get();
+                return ForkJoinPool.commonPool()
+                        .submit(() -> stream.input().read())
+                        .get();
             });
             new Thread(upload).start();
 
@@ -164,7 +166,8 @@ class StreamsTests extends LocalNodesTest {
         long free = occupied.getCount();
         CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
         b().p2p.messaging().handle("late" + free, message -> reply);
-        a().p2p.messaging()
+        a().p2p
+                .messaging()
                 .request(b().name, "late" + free, ByteBuffer.allocate(1), AWAIT_TIMEOUT)
                 .thenRun(() -> {
                     occupied.countDown();

@@ -166,7 +166,8 @@ class PauseRecoveryTests {
     void nodeThatLacksAnAnnouncedBroadcastCatchesUpOnce() {
         pause(1_000);
         node.sent.clear();
-        GossipMessage announced = new GossipMessage.IHave(List.of(new GossipMessage.Announcement(new MessageId(1, 2), 1)));
+        GossipMessage announced =
+                new GossipMessage.IHave(List.of(new GossipMessage.Announcement(new MessageId(1, 2), 1)));
         node.handle(new NodeInput.Received(b.peer, new GossipFrame(GossipFrame.NO_EDGE, announced)));
         cluster.run(LinkedMachines.STEP_MILLIS);
         assertThat(health.isDegraded()).isTrue();

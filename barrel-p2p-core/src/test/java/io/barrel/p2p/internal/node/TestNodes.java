@@ -80,7 +80,11 @@ final class TestNodes {
     }
 
     static NodeMachine node(
-            NodeSettings settings, LongSupplier wall, NodeLinks links, RandomGenerator random, Consumer<Object> outputs) {
+            NodeSettings settings,
+            LongSupplier wall,
+            NodeLinks links,
+            RandomGenerator random,
+            Consumer<Object> outputs) {
         NodePorts ports = new NodePorts(
                 node -> 0,
                 links,

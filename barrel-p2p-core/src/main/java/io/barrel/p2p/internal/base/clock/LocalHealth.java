@@ -47,7 +47,7 @@ public final class LocalHealth {
         return current == HealthState.DEGRADED || current.mayBeReplaced();
     }
 
-    /** Whether others may have taken over. Any thread, which must {@link #checkDeadline} first if it is not the loop. */
+    /** Whether others may have taken over. Threads other than the loop call {@link #checkDeadline} first. */
     public boolean mayBeReplaced() {
         return state.mayBeReplaced();
     }
@@ -114,8 +114,8 @@ public final class LocalHealth {
     }
 
     /**
-     * Makes a degraded node overdue if its deadline has passed. Any thread: one that wakes before the loop must not rely
-     * on a seat, and what it has seen must hold although the loop then reads an old acknowledgement.
+     * Makes a degraded node overdue if its deadline has passed. Any thread: one that wakes before the loop must not
+     * rely on a seat, and what it has seen must hold although the loop then reads an old acknowledgement.
      */
     public void checkDeadline(long now) {
         if (now >= deadline) {

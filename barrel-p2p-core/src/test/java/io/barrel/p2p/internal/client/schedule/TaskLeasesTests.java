@@ -65,8 +65,10 @@ class TaskLeasesTests {
     void runThatWaitsForTheDatabaseAtAStopKeepsNoLeaseAfterTheNextStart() {
         Claims claims = new Claims(node::ifRunning);
         claims.runEachOn(kind -> Runnable::run);
-        LeaseConfig config =
-                LeaseConfig.builder().arbiter(new GrantingArbiter()).always(true).build();
+        LeaseConfig config = LeaseConfig.builder()
+                .arbiter(new GrantingArbiter())
+                .always(true)
+                .build();
         Leases leases = new Leases(config, Scope.NONE, node::ifRunning, claims, new Problems(() -> 0));
         TaskLeases tasks = new TaskLeases(leases, command -> {}, group -> {});
         tasks.onWanted("job:a", true);

@@ -52,7 +52,9 @@ final class WritesInProgress {
     /** A change has been recorded. */
     synchronized void onChange() {
         if (!writes.isEmpty() || !overtaken.isEmpty()) {
-            overtaken = writes.stream().filter(write -> write.isOutdated.getAsBoolean()).toList();
+            overtaken = writes.stream()
+                    .filter(write -> write.isOutdated.getAsBoolean())
+                    .toList();
         }
     }
 

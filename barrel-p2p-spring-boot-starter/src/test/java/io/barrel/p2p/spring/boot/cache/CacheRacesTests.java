@@ -34,7 +34,8 @@ class CacheRacesTests {
 
     private static final String KEY = "k";
 
-    private final P2pCacheManager manager = new P2pCacheManager(LinkedEvictions.of(1).get(0), null);
+    private final P2pCacheManager manager =
+            new P2pCacheManager(LinkedEvictions.of(1).get(0), null);
     private final Cache rows = Objects.requireNonNull(manager.getCache("rows"));
     private final Cache pages = Objects.requireNonNull(manager.getCache("pages"));
     private final AtomicInteger row = new AtomicInteger();

@@ -109,8 +109,8 @@ class LeaderOnlyTests {
         runner.withBean(LongWork.class).run(context -> {
             elections.lead("long");
             LongWork work = context.getBean(LongWork.class);
-            Runnable nested = () ->
-                    assertThat(work.isInterruptedAfter(() -> elections.lose("long"))).contains(true);
+            Runnable nested = () -> assertThat(work.isInterruptedAfter(() -> elections.lose("long")))
+                    .contains(true);
 
             Optional<Boolean> outer = work.isInterruptedAfter(nested);
 

@@ -225,8 +225,8 @@ class RemindersInOutboxTests {
         ReminderOutbox outbox = new ReminderOutbox(starting, pool);
         willAnswer(call -> {
                     Object page = call.callRealMethod();
-                    inTransaction(() ->
-                            assertThat(outbox.schedule(TOPIC, "a", SOON)).isPresent());
+                    inTransaction(
+                            () -> assertThat(outbox.schedule(TOPIC, "a", SOON)).isPresent());
                     return page;
                 })
                 .willCallRealMethod()

@@ -818,8 +818,8 @@ class PayloadCheckTests {
                 .extracting("articles", InstanceOfAssertFactories.LIST)
                 .hasOnlyElementsOfType(Article.class);
         assertThatExceptionOfType(DatabindException.class)
-                .isThrownBy(() -> read(
-                        "{\"items\":[{\"limit\":1}]}", new ParameterizedTypeReference<Page<?>>() {}.getType()));
+                .isThrownBy(() ->
+                        read("{\"items\":[{\"limit\":1}]}", new ParameterizedTypeReference<Page<?>>() {}.getType()));
     }
 
     static Stream<Object> completePayloads() {
