@@ -46,6 +46,8 @@ final class MemoryExecutor extends AbstractExecutorService {
             return;
         }
         running = true;
+        // All tasks share the test's thread, and an interrupt belongs to the one that lets time pass.
+        boolean interrupted = Thread.interrupted();
         try {
             Runnable task = tasks.poll();
             if (task != null) {
@@ -53,6 +55,9 @@ final class MemoryExecutor extends AbstractExecutorService {
             }
         } finally {
             running = false;
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
         if (!tasks.isEmpty()) {
             process.after(0, this::runNext);
