@@ -21,9 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The rules of docs/contributing/protocol.md, Local health, for one of three nodes. */
 class PauseRecoveryTests {
 
-    private static final Predicate<NodeInput.Received> ALL = message -> true;
-    private static final Predicate<NodeInput.Received> NONE = message -> false;
-
     private final LinkedMachines cluster = new LinkedMachines();
     private final Node a = cluster.add("a");
     private final Node b = cluster.add("b");
@@ -57,7 +54,7 @@ class PauseRecoveryTests {
 
     @Test
     void pauseOfOneSecondDegradesANodeUntilOneHealthyNeighbourAnswers() {
-        node.delays = ALL;
+        node.delays = message -> true;
         pause(995);
         assertThat(health.isDegraded()).isFalse();
 
@@ -74,7 +71,7 @@ class PauseRecoveryTests {
 
     @Test
     void degradedNodePingsEvery250MillisecondsAndHasAShortHeartbeat() {
-        node.delays = ALL;
+        node.delays = message -> true;
         pause(1_000);
         long resumedAt = cluster.now;
         cluster.run(600);
@@ -96,7 +93,7 @@ class PauseRecoveryTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shortPauseDegradesOnlyRightAfterANeighbourIsLostToSilence(boolean atOnce) {
-        node.delays = ALL;
+        node.delays = message -> true;
         node.handle(new NodeInput.Unlinked(a.peer.node(), MembershipInput.Loss.FAILED, false, false));
         cluster.run(atOnce ? 45 : 50);
         pause(200);
@@ -107,8 +104,8 @@ class PauseRecoveryTests {
     @Test
     void answerToAPingFromBeforeTheLastPauseDoesNotEndTheDegradation() {
         pause(1_000);
-        a.delays = ALL;
-        b.delays = ALL;
+        a.delays = message -> true;
+        b.delays = message -> true;
         pause(1_000);
 
         assertThat(health.awaitsAcknowledgement()).isFalse();
@@ -117,8 +114,8 @@ class PauseRecoveryTests {
 
     @Test
     void degradedNeighboursAcknowledgeOnlyTogether() {
-        a.delays = ALL;
-        b.delays = ALL;
+        a.delays = message -> true;
+        b.delays = message -> true;
         a.pause(1_000);
         b.pause(1_000);
         pause(1_000);
@@ -141,7 +138,7 @@ class PauseRecoveryTests {
         cluster.run(1_000);
         assertThat(health.mayBeReplaced()).isTrue();
 
-        node.delays = NONE;
+        node.delays = message -> false;
         cluster.run(100);
         assertThat(health.mayBeReplaced()).isFalse();
         assertThat(health.isDegraded()).isFalse();
@@ -157,7 +154,7 @@ class PauseRecoveryTests {
         assertThat(health.awaitsAcknowledgement()).isTrue();
         assertThat(health.mayBeReplaced()).isFalse();
 
-        node.delays = NONE;
+        node.delays = message -> false;
         cluster.run(100);
         assertThat(health.isDegraded()).isFalse();
     }
@@ -179,7 +176,7 @@ class PauseRecoveryTests {
 
     @Test
     void throttlingAddsUpForADegradedNode() {
-        node.delays = ALL;
+        node.delays = message -> true;
         pause(1_000);
         for (int i = 0; i < 100; i++) {
             pause(150);
@@ -189,7 +186,7 @@ class PauseRecoveryTests {
 
     @Test
     void waitEndsAfterTheArrivalTimeoutOfRunningTime() {
-        node.delays = ALL;
+        node.delays = message -> true;
         pause(2_500);
         cluster.run(19_000);
         pause(5_000);
@@ -203,7 +200,7 @@ class PauseRecoveryTests {
 
     @Test
     void nodeThatHasTimedOutIgnoresPausesWhileItHasNoNeighbour() {
-        node.delays = ALL;
+        node.delays = message -> true;
         pause(2_500);
         cluster.run(19_900);
         for (Node other : List.of(a, b)) {

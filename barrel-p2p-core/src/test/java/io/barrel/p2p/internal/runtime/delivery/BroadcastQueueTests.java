@@ -200,7 +200,7 @@ class BroadcastQueueTests {
 
     @Test
     void leaveWaitsForABroadcastWhosePublisherOvertookAnother() {
-        loop.afterQueueing = () -> assertThat(CompletableFuture.supplyAsync(() -> publish("two", 1)))
+        loop.afterQueueing = () -> assertThat(CompletableFuture.supplyAsync(() -> publish("two", 1).isDone()))
                 .succeedsWithin(AWAIT_TIMEOUT);
         assertThat(publish("congests", 1)).isNotDone();
         CompletableFuture<Void> left = publications.whenDrained().thenRun(() -> published.add("leave"));

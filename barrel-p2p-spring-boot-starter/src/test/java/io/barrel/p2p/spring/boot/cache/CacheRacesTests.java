@@ -224,7 +224,7 @@ class CacheRacesTests {
                     await().atMost(AWAIT_TIMEOUT)
                             .until(() -> getState() == State.WAITING || getState() == State.BLOCKED);
                 }
-                return super.hashCode();
+                return System.identityHashCode(this);
             }
         };
         other.start();
