@@ -251,6 +251,10 @@ final class Subscriber {
                 return;
             }
             call(next);
+            if (Thread.currentThread().isInterrupted()) {
+                // The interrupt was meant for that call. The pool clears it before the next task, unless it stops.
+                break;
+            }
         }
         run(nextTask());
     }

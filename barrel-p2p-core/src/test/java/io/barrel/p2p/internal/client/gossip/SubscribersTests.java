@@ -73,6 +73,24 @@ class SubscribersTests extends SubscribersFixture {
     }
 
     @Test
+    void interruptOfAListenerDoesNotReachTheNextBroadcast() {
+        Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
+        List<Boolean> interrupted = new ArrayList<>();
+        subscribers.subscribe("t", broadcast -> {
+            interrupted.add(Thread.currentThread().isInterrupted());
+            Thread.currentThread().interrupt();
+        });
+        deliver(subscribers, "a", "b");
+
+        while (!tasks.waiting.isEmpty()) {
+            tasks.waiting.remove().run();
+            // A pool does this after each task.
+            Thread.interrupted();
+        }
+        assertThat(interrupted).containsExactly(false, false);
+    }
+
+    @Test
     void eachSubscriberOfATopicGetsEachBroadcast() {
         Subscribers subscribers = recorded(GossipConfig.DEFAULT);
         RecordingListener second = new RecordingListener();
