@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
 import io.barrel.p2p.gossip.GossipException;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
@@ -134,7 +135,8 @@ public final class BroadcastQueue {
         for (int i = 0; i < MAX_BATCH && !waiting.isEmpty() && !mustWait(waiting.element()); i++) {
             PendingBroadcast next = waiting.remove();
             if (next.broadcast() == null) {
-                next.request().complete(null);
+                // In a task of its own, or it would complete in one batch with the broadcasts, behind their callbacks.
+                Tasks.executeOrDrop(loop, () -> next.request().complete(null));
             } else if (!next.request().isDone()) {
                 publish(next.broadcast(), next.request());
             }

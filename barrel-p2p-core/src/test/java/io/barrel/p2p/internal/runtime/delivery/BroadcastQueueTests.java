@@ -99,11 +99,16 @@ class BroadcastQueueTests {
 
         void run(long passed) {
             now += passed;
-            while (!tasks.isEmpty()) {
-                tasks.remove().run();
-            }
+            runTasks();
             for (int due = timers.size(); due > 0; due--) {
                 timers.remove().run();
+            }
+            runTasks();
+        }
+
+        private void runTasks() {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
             }
         }
     }
@@ -233,6 +238,20 @@ class BroadcastQueueTests {
         run(0);
 
         assertThat(drained).isCompleted();
+    }
+
+    @Test
+    void leaveDoesNotWaitForACallbackOfTheLastBroadcast() {
+        CompletableFuture<Void> last = publish("one", 1);
+        CompletableFuture<Void> drained = publications.whenDrained();
+        CompletableFuture<Boolean> drainedDuringCallback = last.thenApply(done -> {
+            // The other threads of the pool go on while this callback blocks.
+            threads.runAll();
+            return drained.isDone();
+        });
+        run(0);
+
+        assertThat(drainedDuringCallback).isCompletedWithValue(true);
     }
 
     @Test
