@@ -347,7 +347,12 @@ public final class StoreWriter {
         closing = true;
         // If the executor refuses this task, the effect is that of a killed process.
         Tasks.executeOrDrop(disk, this::finishIfClosing);
+        // An earlier interrupt would drop that task at once, and leave the store locked.
+        boolean interrupted = Thread.interrupted();
         ExecutorShutdown.close(disk, graceMillis);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** On the disk's thread, so that no transaction is under way. */

@@ -62,7 +62,10 @@ public final class ManualExecutor extends AbstractExecutorService {
 
     /** No time passes meanwhile. */
     @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) {
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
         whileAwaited.run();
         return isTerminated();
     }

@@ -589,6 +589,19 @@ class StoreWriterTests {
     }
 
     @Test
+    void stopOnAnInterruptedThreadWritesTheLastChangesAndClosesTheStore() {
+        writer.enqueue(keep("a", 1, "one"));
+        disk.whileAwaited = disk::runAll;
+
+        Thread.currentThread().interrupt();
+        writer.close(1_000);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(store.closed).isTrue();
+        assertThat(store.written).singleElement().asInstanceOf(LIST).contains(keep("a", 1, "one"));
+    }
+
+    @Test
     void stopDoesNotSetAsideAgainWhatIsInFlight() {
         writer.setAside(STATE_NAME, List.of(entry("a", 1, "one")));
         loop.advance(GroupCommit.LINGER_MILLIS);
