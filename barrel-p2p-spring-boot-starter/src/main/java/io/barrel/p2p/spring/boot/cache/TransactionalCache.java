@@ -154,6 +154,7 @@ final class TransactionalCache {
         PendingChanges hiding = pendingChangesFor(key);
         ValueWrapper present = hiding == null ? null : hiding.get(key);
         if (present == null) {
+            shared.evictIfOvertaken(key);
             present = shared.writeStore().putIfAbsent(key, value);
         }
         if (present == null) {

@@ -123,6 +123,18 @@ class CacheRacesTests {
         assertThat(writing).succeedsWithin(AWAIT_TIMEOUT);
     }
 
+    @Test
+    void putIfAbsentDoesNotReturnAValueThatAnEvictionOvertook() {
+        SharedCache shared = share(gated(Caffeine.newBuilder().build()));
+        Cache cache = shared.store().newHandle(new TransactionalCache(shared));
+        FutureTask<?> writing = overtake(() -> cache.get(KEY, () -> 0), () -> cache.evict(KEY));
+
+        assertThat(cache.putIfAbsent(KEY, 1)).isNull();
+        afterPut.open();
+        assertThat(writing).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(cache.get(KEY, Integer.class)).isOne();
+    }
+
     /** Changes the row and evicts just before a write reaches the store, and holds the writer just after that. */
     private FutureTask<?> overtake(Runnable write, Runnable eviction) {
         FutureTask<?> writing = start(Executors.callable(write));
