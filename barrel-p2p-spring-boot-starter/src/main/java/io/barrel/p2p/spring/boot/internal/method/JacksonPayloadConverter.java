@@ -4,14 +4,15 @@ import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
@@ -32,7 +33,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     private final SingletonSupplier<JsonMapper> lenientMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
-    private final Map<Type, Optional<WildcardReader>> wildcardReaders = new ConcurrentHashMap<>();
+    private final Map<Type, List<Type>> wildcards = new ConcurrentHashMap<>();
     private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
     private final PayloadCheck check;
 
@@ -52,17 +53,40 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
 
     @Override
     public @Nullable Object convert(ByteBuffer payload, Type type) {
-        WildcardReader wildcards = type instanceof Class
-                ? null
-                : wildcardReaders.computeIfAbsent(type, this::wildcardReader).orElse(null);
-        return wildcards == null ? readers.computeIfAbsent(type, this::reader).read(payload) : wildcards.read(payload);
+        List<Type> readings = type instanceof Class ? List.of(type) : wildcards.computeIfAbsent(type, this::readings);
+        try {
+            return readers.computeIfAbsent(readings.get(0), this::reader).read(payload);
+        } catch (DatabindException e) {
+            if (readings.size() == 1) {
+                throw e;
+            }
+            try {
+                return readers.computeIfAbsent(readings.get(1), this::reader).read(payload);
+            } catch (DatabindException again) {
+                // The failure of the bound names the cause. That of Object only says that a map is no such object.
+                DatabindException ofBound = readings.get(0).equals(type) ? e : again;
+                ofBound.addSuppressed(ofBound == e ? again : e);
+                throw ofBound;
+            }
+        }
     }
 
-    private Optional<WildcardReader> wildcardReader(Type type) {
+    /**
+     * The types as which a declared type is read, in order. The wildcard of {@code Page<?>}, whose class is
+     * {@code Page<T extends Item>}, is read as {@code Item} first only if the JSON names subtypes. Otherwise that could
+     * lose the fields of a subclass, which a method may pass on.
+     */
+    private List<Type> readings(Type type) {
         Set<Class<?>> bounds = DeclaredTypes.wildcardBounds(type);
-        return bounds.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new WildcardReader(reader(type), reader(DeclaredTypes.withoutWildcards(type)), bounds));
+        if (bounds.isEmpty()) {
+            return List.of(type);
+        }
+        Type asObject = DeclaredTypes.withoutWildcards(type);
+        return bounds.stream().anyMatch(this::hasTypeInfo) ? List.of(type, asObject) : List.of(asObject, type);
+    }
+
+    private boolean hasTypeInfo(Class<?> type) {
+        return mapper._deserializationContext().findTypeDeserializer(mapper.constructType(type)) != null;
     }
 
     /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */

@@ -14,7 +14,6 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.ByteBufferBackedInputStream;
@@ -41,17 +40,6 @@ final class JsonPayloadReader {
         this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
         this.lenient =
                 type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> tolerantReader(lenient.get(), type));
-    }
-
-    private JsonPayloadReader(JsonPayloadReader other, DeserializationProblemHandler handler) {
-        this.reader = other.reader.withHandler(handler);
-        this.anyRootName = other.anyRootName;
-        this.lenient = () -> other.lenient.get().withHandler(handler);
-    }
-
-    /** The same reader, with a further handler. */
-    JsonPayloadReader with(DeserializationProblemHandler handler) {
-        return new JsonPayloadReader(this, handler);
     }
 
     /**

@@ -779,35 +779,62 @@ class PayloadCheckTests {
 
     record Display<T extends Article>(T article) {}
 
-    record Ledger<T extends Paid>(List<T> payments) {}
+    static final class Stand<T extends Article> {
+        public T article;
+    }
+
+    static final class Window<T extends Article> {
+        private T article;
+
+        public void setArticle(T article) {
+            this.article = article;
+        }
+
+        public T getArticle() {
+            return article;
+        }
+    }
+
+    record Ledger<T extends Event>(List<T> events) {}
 
     private @Nullable Object read(String json, Type type) {
         return converter.convert(ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)), type);
     }
 
     @Test
-    void wildcardIsReadAsItsBoundUnlessThatLosesTheFieldsOfASubclass() {
+    void wildcardKeepsTheFieldsOfASubclassThatTheJsonDoesNotName() {
         Type shelf = declared(new ParameterizedTypeReference<Shelf<?>>() {});
         Shelf<?> books = new Shelf<>(List.of(new Book()));
 
-        assertThat(read("{\"articles\":[{\"id\":1}],\"added\":2}", shelf))
-                .extracting("articles", InstanceOfAssertFactories.LIST)
-                .hasOnlyElementsOfType(Article.class);
         assertThat(MAPPER.writeValueAsString(converter.convert(converter.send(books, shelf), shelf)))
                 .isEqualTo(MAPPER.writeValueAsString(books));
         assertThat(problems.snapshot()).isEmpty();
     }
 
     @Test
-    void unknownMembersAreIgnoredIfTheBoundIsFinalOrNoMapCanStandForIt() {
-        assertThat(read(
-                        "{\"article\":{\"id\":1,\"isbn\":\"3-16\"}}",
-                        declared(new ParameterizedTypeReference<Display<?>>() {})))
+    void wildcardIsReadAsItsBoundIfThatHasTypeInformation() {
+        String paid = MAPPER.writeValueAsString(new Paid(1)).replace("}", ",\"added\":2}");
+
+        assertThat(read("{\"events\":[" + paid + "]}", declared(new ParameterizedTypeReference<Ledger<?>>() {})))
+                .isEqualTo(new Ledger<>(List.of(new Paid(1))));
+    }
+
+    static Stream<Type> holdersOfOneArticle() {
+        return Stream.of(
+                declared(new ParameterizedTypeReference<Display<?>>() {}),
+                declared(new ParameterizedTypeReference<Stand<?>>() {}),
+                declared(new ParameterizedTypeReference<Window<?>>() {}));
+    }
+
+    @ParameterizedTest
+    @MethodSource("holdersOfOneArticle")
+    void wildcardIsReadAsItsBoundIfTheClassCannotHoldAMap(Type holder) {
+        assertThat(read("{\"article\":{\"id\":1,\"isbn\":\"3-16\"}}", holder))
                 .extracting("article")
                 .isInstanceOf(Article.class);
-        String paid = MAPPER.writeValueAsString(new Paid(1)).replace("}", ",\"added\":2}");
-        assertThat(read("{\"payments\":[" + paid + "]}", declared(new ParameterizedTypeReference<Ledger<?>>() {})))
-                .isEqualTo(new Ledger<>(List.of(new Paid(1))));
+        assertThatExceptionOfType(DatabindException.class)
+                .isThrownBy(() -> read("{\"article\":{\"id\":\"one\"}}", holder))
+                .withMessageContaining("long");
     }
 
     @Test
