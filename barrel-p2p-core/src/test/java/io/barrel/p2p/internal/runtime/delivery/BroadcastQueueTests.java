@@ -205,7 +205,8 @@ class BroadcastQueueTests {
 
     @Test
     void leaveWaitsForABroadcastWhosePublisherOvertookAnother() {
-        loop.afterQueueing = () -> assertThat(CompletableFuture.supplyAsync(() -> publish("two", 1).isDone()))
+        loop.afterQueueing = () -> assertThat(
+                        CompletableFuture.supplyAsync(() -> publish("two", 1).isDone()))
                 .succeedsWithin(AWAIT_TIMEOUT);
         assertThat(publish("congests", 1)).isNotDone();
         CompletableFuture<Void> left = publications.whenDrained().thenRun(() -> published.add("leave"));
