@@ -97,10 +97,7 @@ public final class EventDispatcher {
         try {
             for (Consumer<? super T> listener : to) {
                 deliver(listener, notification);
-                // An interrupt was meant for that listener, unless the node stops.
-                if (Thread.interrupted() && executor.isShutdown()) {
-                    Thread.currentThread().interrupt();
-                }
+                ExecutorShutdown.clearInterruptUnlessShutDown(executor);
             }
         } finally {
             delivering = null;

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingFailure;
@@ -377,7 +378,7 @@ final class HandlerDispatcher {
                 finished = handleEach(delivery, mailbox);
             } else if (!delivery.isCancelled()) {
                 response = invoker.invoke(delivery, delivery.message());
-                clearInterrupt();
+                ExecutorShutdown.clearInterruptUnlessShutDown(executor);
             }
         } finally {
             if (finished) {
@@ -401,17 +402,10 @@ final class HandlerDispatcher {
             }
             mailbox.current = batch;
             callNext(batch);
-            clearInterrupt();
+            ExecutorShutdown.clearInterruptUnlessShutDown(executor);
             handling.decrement();
         }
         return true;
-    }
-
-    /** An interrupt was meant for the handler that has returned, unless the node stops. */
-    private void clearInterrupt() {
-        if (Thread.interrupted() && executor.isShutdown()) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** A message for which there is no memory is lost, as if its handler had failed. */
