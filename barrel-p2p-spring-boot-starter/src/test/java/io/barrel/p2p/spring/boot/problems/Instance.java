@@ -1,7 +1,14 @@
 package io.barrel.p2p.spring.boot.problems;
 
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
@@ -28,6 +35,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +44,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.mockito.stubbing.Answer;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.OperationType;
@@ -46,6 +56,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -143,16 +154,16 @@ final class Instance {
         return this;
     }
 
-    /**
-     * Sets the properties and runs the application, after stopping it if it runs. Without a database, its seed nodes
-     * default to the running instances.
-     */
     /** Names the QUIC codec that the in-memory transport claims to use. */
     Instance codec(String nameAndVersion) {
         codec = nameAndVersion;
         return this;
     }
 
+    /**
+     * Sets the properties and runs the application, after stopping it if it runs. Without a database, its seed nodes
+     * default to the running instances.
+     */
     Instance start(String... settings) {
         stop();
         set(settings);
@@ -248,13 +259,36 @@ final class Instance {
         if (isRunning()) {
             cluster.runAs(this, () -> {
                 CompletableFuture<Void> left = new CompletableFuture<>();
-                context().getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop(() -> left.complete(null));
+                SmartLifecycle leave = context().getBean("p2pLeaveLifecycle", SmartLifecycle.class);
+                deferTimeouts(leave);
+                leave.stop(() -> left.complete(null));
                 cluster.join(left);
                 context().close();
             });
             context = null;
             loop = null;
         }
+    }
+
+    /**
+     * Lets each timeout of the leave begin only when as much virtual time has passed. It counts real time, so otherwise
+     * a garbage collection would expire it while the virtual network stands still.
+     */
+    private void deferTimeouts(SmartLifecycle leave) {
+        DelayScheduler real = (DelayScheduler) Objects.requireNonNull(ReflectionTestUtils.getField(leave, "timeouts"));
+        DelayScheduler deferred = mock(DelayScheduler.class, delegatesTo(real));
+        Answer<Future<?>> defer = call -> {
+            FutureTask<Void> timeout = new FutureTask<>(call.getArgument(0), null);
+            long millis = call.getArgument(1);
+            cluster.after(Duration.ofMillis(millis), () -> {
+                if (!timeout.isCancelled()) {
+                    Future<?> unused = real.schedule(timeout, millis);
+                }
+            });
+            return timeout;
+        };
+        Future<?> unused = doAnswer(defer).when(deferred).schedule(any(), anyLong());
+        ReflectionTestUtils.setField(leave, "timeouts", deferred);
     }
 
     /** Ends without a word to the others. */

@@ -1,11 +1,13 @@
 package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +23,22 @@ class QuietDeploymentTests {
     @CsvSource({"false, true", "true, false"})
     void everyKindOfUpdateIsQuiet(boolean database, boolean keptDisks) {
         deploy(database, keptDisks, 1, Duration.ofMinutes(9));
+    }
+
+    /** The pause is longer than the timeout of a leave, but no virtual time passes in it. */
+    @Tag("long")
+    @Test
+    void pauseOfTheTestsJvmIsNoTimeoutOfALeave() {
+        try (VirtualCluster cluster = new VirtualCluster(directory)) {
+            Orchestrator pods = new Orchestrator(cluster, false, false);
+            pods.scaleTo(2);
+            pods.serve(Duration.ofMinutes(1));
+            cluster.after(Duration.ofMillis(2), () -> await().pollDelay(Duration.ofSeconds(2)).until(() -> true));
+
+            pods.scaleTo(1);
+
+            assertThat(cluster.log.alarms()).isEmpty();
+        }
     }
 
     @Tag("pre-release")
