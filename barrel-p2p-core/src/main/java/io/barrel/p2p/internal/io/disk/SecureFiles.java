@@ -40,8 +40,9 @@ public final class SecureFiles {
 
     /** Kubernetes may give all files of a volume to a group at each start of a pod. */
     private static final String KUBERNETES_HINT =
-            " If the fsGroup of a Kubernetes pod opened it, set fsGroupChangePolicy: OnRootMismatch beside fsGroup in"
-                    + " the pod's securityContext, to prevent that.";
+            " On Kubernetes, fsGroup opens the files of a volume, such as a restored one. A crashing pod cannot run the"
+                    + " command, so let an init container run chmod -R go= on the data directory, and set"
+                    + " fsGroupChangePolicy: OnRootMismatch (docs/how-to/kubernetes.md#start-a-restored-volume).";
 
     private final FileOperations operations;
 

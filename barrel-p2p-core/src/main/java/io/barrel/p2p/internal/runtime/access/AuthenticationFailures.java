@@ -113,7 +113,7 @@ public final class AuthenticationFailures {
                 "If the refused node belongs here under that name, read identity.publicKey from its /actuator/p2p/auth,"
                         + " and POST it as publicKey to /actuator/p2p/trust/{node} on each member. If the endpoint is"
                         + " read-only, write it to keys/trusted/{node}.pub in each member's data directory, and restart"
-                        + " the members one by one; in a StatefulSet, delete their pods, because a rollout stops at"
+                        + " the members one by one; in a StatefulSet, delete their pods, because a rollout stalls at"
                         + " the refused one. If the node does not belong here, stop it.";
             default -> "The log of the refused node names the setting to check. If it does not belong here, stop it.";
         };

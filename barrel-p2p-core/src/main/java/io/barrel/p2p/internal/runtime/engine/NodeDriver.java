@@ -577,6 +577,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     @Override
     public void onCommandCompleted(StateCommand command, CommandResult result) {
         capacity.onResult(result);
+        sync.onCommandCompleted(command, result);
         commands.onResult(command, result);
     }
 

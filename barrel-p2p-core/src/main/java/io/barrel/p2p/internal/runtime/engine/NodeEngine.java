@@ -118,7 +118,7 @@ public final class NodeEngine
                 this::feed,
                 context.shared.memory.changes().max());
         this.durability = context.durability(store, this::wallMillis, this::feed);
-        this.sync = new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this));
+        this.sync = new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this), this::isCutOff);
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,
@@ -532,6 +532,10 @@ public final class NodeEngine
     public CompletionStage<Views> leave() {
         return context.requests.awaitable(
                 broadcasts.whenDrained().thenCompose(done -> joinLeave.leave(2 * GRACE_MILLIS)));
+    }
+
+    private boolean isCutOff() {
+        return driver.contacts().isCutOff();
     }
 
     private void clockSet() {

@@ -10,8 +10,11 @@ import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.node.HandOverResult.Outcome;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.StorageEffects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ImportCommand;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
@@ -22,9 +25,12 @@ import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.Durability.Drain;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
+import io.barrel.p2p.internal.state.map.MapChange;
+import io.barrel.p2p.internal.state.reminder.ReminderCommand;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +63,8 @@ final class SyncDriver implements StorageEffects {
     private final Consumer<NodeInput> machine;
 
     private final Supplier<DurableStates> durableStates;
+    private final BooleanSupplier cutOff;
+    private final Path directory;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
     private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
@@ -67,19 +76,25 @@ final class SyncDriver implements StorageEffects {
 
     private boolean handOverLimited;
 
+    /** Whether the application has changed a map or a reminder since the start. */
+    private boolean tookWrites;
+
+    /** {@code cutOff} tells whether this node has seed nodes, and has reached no other node since its start. */
     SyncDriver(
             NodeContext context,
             StoreWriter store,
             Durability durability,
             Consumer<NodeInput> machine,
-            Supplier<DurableStates> durableStates) {
+            Supplier<DurableStates> durableStates,
+            BooleanSupplier cutOff) {
         this.self = context.self().node();
         this.loop = context.loop;
         this.requests = context.requests;
         this.store = store;
         this.durability = durability;
         this.machine = machine;
-
+        this.cutOff = cutOff;
+        this.directory = context.data.path();
         this.durableStates = durableStates;
         this.log = new SyncLog(self, loop, context.problems, durableStates);
     }
@@ -157,7 +172,6 @@ final class SyncDriver implements StorageEffects {
 
     @Override
     public void onHandedOver(HandOverResult result) {
-
         handedOver = handedOver == null ? result : handedOver;
         endHandOver();
     }
@@ -173,7 +187,13 @@ final class SyncDriver implements StorageEffects {
             return;
         }
         switch (durability.drained(result.recipient() != null)) {
-            case NOT_NEEDED -> log.onHandedOver(result);
+            case NOT_NEEDED -> {
+                if (result.outcome() == Outcome.NOBODY_STAYS && tookWrites && cutOff.getAsBoolean()) {
+                    log.onStoppingCutOff(directory);
+                } else {
+                    log.onHandedOver(result);
+                }
+            }
             case STORED ->
                 log.onStoredInDatabase(
                         result, !durableStates.get().completeNames().isEmpty());
@@ -196,6 +216,20 @@ final class SyncDriver implements StorageEffects {
                     () -> onHandedOver(new HandOverResult(Outcome.TIMED_OUT, null, Map.of())),
                     HAND_OVER_BESIDE_STORE_MILLIS);
         }
+    }
+
+    /** Notes the writes that a stop may lose. Jobs are none, because each start declares them again. */
+    void onCommandCompleted(StateCommand command, CommandResult result) {
+        tookWrites = tookWrites || (result.outcome() == CommandResult.Outcome.DONE && isDurableWrite(command));
+    }
+
+    private static boolean isDurableWrite(StateCommand command) {
+        return command instanceof MapChange.Put put
+                ? !put.ephemeral()
+                : command instanceof MapChange
+                        || command instanceof ReminderCommand.Set
+                        || command instanceof ReminderCommand.Cancel
+                        || command instanceof ImportCommand;
     }
 
     /** A member that is suspected or dead may have left rows in the shared store that nobody knows of. */

@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -149,6 +150,19 @@ final class SyncLog {
             case UNREACHABLE -> failed("no member that stays could be reached", counts);
             case TIMED_OUT -> failed("time ran out", counts);
         }
+    }
+
+    /** The node has accepted writes, has no database, and has reached none of its seed nodes since its start. */
+    void onStoppingCutOff(Path directory) {
+        line(Level.WARN)
+                .addKeyValue("directory", directory)
+                .log(
+                        "Stopping without a hand-over, because this node has reached none of its seed nodes since its"
+                                + " start. It has the only copy of the writes that it has accepted (it has {}): keep its"
+                                + " data directory {}, and start a node with it when UDP passes, or import its store on a"
+                                + " member (docs/how-to/backup.md)",
+                        durableStates.get().counts(),
+                        directory);
     }
 
     /**

@@ -29,6 +29,8 @@ final class ContactAttempts {
     private boolean selfListed;
     private boolean foreignListed;
     private int others;
+    private boolean remoteFailed;
+    private boolean localAddressFailed;
 
     /** Contacts that failed for one reason. */
     private static final class FailureGroup {
@@ -64,7 +66,8 @@ final class ContactAttempts {
         foreignListed = true;
     }
 
-    void failed(Contact contact, DialFailure failure) {
+    /** Records a failed dial. The contact is {@code local} if it is on the host of this node. */
+    void failed(Contact contact, boolean local, DialFailure failure) {
         selfListed |= failure.authentication() == AuthFailure.SELF;
         foreignListed |= failure.authentication() == AuthFailure.DATABASE_MISMATCH;
         if (failure.authentication() == AuthFailure.SELF || failure.authentication() == AuthFailure.DATABASE_MISMATCH) {
@@ -77,6 +80,10 @@ final class ContactAttempts {
             unverified += failure.authentication() == AuthFailure.DATABASE_UNAVAILABLE ? 1 : 0;
         } else if (failure.kind() == DialFailure.Kind.UNRESOLVED) {
             unresolved++;
+        }
+        if (failure.kind() != DialFailure.Kind.UNRESOLVED) {
+            remoteFailed |= !local;
+            localAddressFailed |= local && contact.node() == null;
         }
         if (failures.size() < MAX_LISTED || failures.containsKey(failure.detail())) {
             failures.computeIfAbsent(failure.detail(), reason -> new FailureGroup())
@@ -117,6 +124,14 @@ final class ContactAttempts {
     /** Whether there was no contact to try, and no look-up failed. */
     boolean isEmpty() {
         return known == 0 && lookups.isEmpty();
+    }
+
+    /**
+     * Whether a contact that should be running has failed. Nothing is expected of a host name that does not resolve. On
+     * a developer's machine, nothing is expected of an endpoint file, or of a list of ports that includes this node's.
+     */
+    boolean missesContact() {
+        return remoteFailed || (localAddressFailed && !selfListed);
     }
 
     /** Whether the sources have listed this node and no other, and none has failed. */

@@ -63,6 +63,8 @@ public final class ContactFinder {
     private static final int MAX_SKIPPED_ADDRESSES = 64;
     private static final int MAX_REACHED_ADDRESSES = 1_024;
 
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
+
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.ContactFinder");
 
     private final Supplier<Peer> self;
@@ -160,6 +162,11 @@ public final class ContactFinder {
         return reachedAddresses.contains(address);
     }
 
+    /** Whether any search has ended with a contact. */
+    boolean hasReachedAny() {
+        return !reachedAddresses.isEmpty();
+    }
+
     /** A link came up; does nothing unless one of the searches dialled it. */
     void linkUp(Link link, DialRequest dial) {
         Search search = searches.remove(dial);
@@ -187,6 +194,11 @@ public final class ContactFinder {
         return local.node().equals(contact.node())
                 || local.address().equals(contact.address())
                 || isAmong(ownAddresses, contact);
+    }
+
+    private boolean isLocal(Contact contact) {
+        String host = contact.address().host();
+        return LOOPBACK_HOSTS.contains(host) || host.equals(self.get().address().host());
     }
 
     private boolean isAmong(Map<PeerAddress, Long> skippedUntil, Contact contact) {
@@ -294,7 +306,7 @@ public final class ContactFinder {
         void failed(DialRequest dial, DialFailure why) {
             Contact contact = inFlight.remove(dial);
             if (contact != null) {
-                attempts.failed(contact, why);
+                attempts.failed(contact, isLocal(contact), why);
             }
             log.atDebug()
                     .addKeyValue("node", self.get().node())

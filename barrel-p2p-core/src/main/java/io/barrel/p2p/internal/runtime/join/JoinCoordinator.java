@@ -63,6 +63,8 @@ public final class JoinCoordinator {
     private long onlySelfSince = Long.MAX_VALUE;
 
     private volatile boolean listedAlone;
+    private boolean hadNeighbour;
+    private boolean missesContact;
 
     /** Notified when a search has reached no contact. */
     @FunctionalInterface
@@ -117,6 +119,7 @@ public final class JoinCoordinator {
      */
     public void onStateChange(boolean seeking, Predicate<NodeId> active, Supplier<Views> views) {
         joins.completeAccepted(active, views);
+        hadNeighbour |= membership.activeCount() > 0;
         if (!seeking) {
             attempts = ContactResults.NONE;
             onlySelfSince = Long.MAX_VALUE;
@@ -130,6 +133,11 @@ public final class JoinCoordinator {
      */
     public boolean wasListedAlone() {
         return listedAlone;
+    }
+
+    /** Whether this node has reached no other since its start, although its last search had contacts to reach. */
+    public boolean isCutOff() {
+        return missesContact && !hadNeighbour && !finder.hasReachedAny();
     }
 
     /** The results of the contacts tried last. Any thread. */
@@ -205,6 +213,7 @@ public final class JoinCoordinator {
     private void recordAttempts(ContactAttempts tried) {
         if (membership.activeCount() == 0) {
             attempts = tried.snapshot();
+            missesContact = tried.missesContact();
             onlySelfSince = tried.listsOnlySelf() ? Math.min(onlySelfSince, loop.now()) : Long.MAX_VALUE;
             listedAlone = listedAlone || onlySelfSince <= loop.now() - DNS_CACHE_MILLIS;
         }

@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * Delays the start of an application until its node is synchronized, if it uses maps, reminders or jobs, and until its
  * seed nodes have had time to refuse it. After a refusal the start ends, but the application stays unready, so that a
- * rollout stops instead of splitting the cluster. Waits on the node's clock, and so advances virtual time. The threads
+ * rollout stalls instead of splitting the cluster. Waits on the node's clock, and so advances virtual time. The threads
  * that start its contexts wait in it, and the thread {@code barrel-p2p-readiness} ends a hold. Its two flags are
  * volatile or atomic, and never reset.
  */

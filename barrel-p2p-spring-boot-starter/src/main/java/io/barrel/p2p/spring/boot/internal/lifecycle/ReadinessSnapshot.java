@@ -43,7 +43,7 @@ record ReadinessSnapshot(
         if (storeFailure != null) {
             found.put(Kind.STORE_FAILING, String.valueOf(storeFailure.getMessage()));
         }
-        // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
+        // A refusal stalls the rollout of a new node. It must not also take the existing node out of service.
         if (whenStarted == null || !isRefused || join == JoinStatus.DISPLACED) {
             checkStart(found);
         }
