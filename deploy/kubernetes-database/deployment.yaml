@@ -1,5 +1,5 @@
 # An ordinary Deployment of a Spring Boot application. The comments mark what the cluster adds.
-# A cluster that runs without the database must first enable it with its present manifests, or this rollout loses its data.
+# A cluster that runs without the database must first apply an overlay of ../kubernetes-to-database, or this rollout loses its data.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -22,6 +22,14 @@ spec:
         runAsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
+      # The failure of one machine should not take all pods.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: barrel-p2p
       containers:
         - name: node
           image: application
@@ -35,6 +43,14 @@ spec:
             # The rows are stored under this name, so an existing cluster must keep the one that it has.
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
+            # The node's key and its copy of the rows. The default is in the working directory, which most images do not let this
+            # user write.
+            - name: BARREL_P2P_DATADIR
+              value: /tmp/barrel-p2p
+            # Without UDP, each pod runs every job and every reminder. With this setting, a lease in the database prevents that. Its
+            # price is that no job, reminder or leader runs while the database is down, and that one pod fires all reminders of a topic.
+            # - name: BARREL_P2P_JDBC_LEASE_ALWAYS
+            #   value: "true"
             # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
             # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
             #   value: "24"
@@ -74,3 +90,10 @@ spec:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ ALL ]
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        # For the data directory and the native libraries, so that the root file system may be read-only.
+        - name: tmp
+          emptyDir: {}

@@ -4,6 +4,7 @@ kind: Kustomization
 
 resources:
   - deployment.yaml
+  - disruptionbudget.yaml
 
 # Create this file yourself: the cookie does not belong in a repository.
 secretGenerator:

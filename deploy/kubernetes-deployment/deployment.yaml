@@ -50,29 +50,12 @@ spec:
       containers:
         - name: node
           image: barrel-p2p-sample
+          # The component wait-for-peers adds the health settings, without which a rollout can lose the data.
           env:
             - name: BARREL_P2P_CLUSTERNAME
               value: kubernetes
             - name: BARREL_P2P_DISCOVERY_DNS_NAMES
               value: barrel-p2p-peers
-            # The node looks for this address in the answers of DNS.
-            - name: BARREL_P2P_ADVERTISEADDRESS
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
-              value: readinessState,p2p
-            # A new pod is not ready until it has joined, so an update stops at one that cannot.
-            - name: BARREL_P2P_HEALTH_MINIMUMPEERS
-              value: "1"
-            # It waits for as long as this service lists another pod, and otherwise for a bounded time. A misspelled name looks
-            # like a service without ready pods, and can lose data.
-            - name: BARREL_P2P_HEALTH_READYDNSNAME
-              value: barrel-p2p-ready
-            # A ready pod stays so if its peers fall silent, or one paused pod of two would take both out of service. In a
-            # network partition, both sides then accept writes.
-            - name: BARREL_P2P_HEALTH_ISOLATED
-              value: up
             # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
             # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
             #   value: "24"
@@ -91,7 +74,6 @@ spec:
               port: http
             periodSeconds: 2
             failureThreshold: 60
-          # Without p2p: a restart does not repair a network partition.
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness

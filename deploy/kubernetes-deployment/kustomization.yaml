@@ -10,8 +10,10 @@ labels:
 # The other services, the disruption budget, the network policy and the cookie are those of the StatefulSet.
 resources:
   - ../kubernetes
-  - ready.yaml
   - deployment.yaml
+
+components:
+  - ../kubernetes-components/wait-for-peers
 
 patches:
   - patch: |
@@ -22,7 +24,10 @@ patches:
         name: barrel-p2p
   # A pod without the starter is as silent as one behind blocked UDP, and the first pod with it would wait for it forever.
   # Running pods that have the starter must carry this label before you apply this file: see CHANGELOG.md#upgrading-from-release-3.
-  - patch: |
+  - target:
+      kind: Service
+      name: barrel-p2p-peers|barrel-p2p-ready
+    patch: |
       apiVersion: v1
       kind: Service
       metadata:

@@ -14,6 +14,11 @@ resources:
   - disruptionbudget.yaml
   - networkpolicy.yaml
 
+# The first makes blocked UDP stall a rollout. The second lets a pod start on a restored volume.
+components:
+  # - ../kubernetes-components/wait-for-peers
+  # - ../kubernetes-components/restored-volume
+
 configurations:
   - references.yaml
 

@@ -1,5 +1,5 @@
 # Allows the pods to reach each other on one UDP port and to use DNS and a database, and Prometheus and the application's clients
-# to reach the web server. All other traffic is denied.
+# to reach the web server. All other traffic is denied. A Job or a worker with another name joins if its pods have the member label.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -16,6 +16,9 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: barrel-p2p
+        - podSelector:
+            matchLabels:
+              barrel-p2p.example.org/member: "true"
       ports:
         - port: p2p
           protocol: UDP
@@ -41,6 +44,9 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: barrel-p2p
+        - podSelector:
+            matchLabels:
+              barrel-p2p.example.org/member: "true"
       ports:
         - port: 9100
           protocol: UDP

@@ -1,4 +1,4 @@
-# The DNS name that tells a new pod whether another one is serving. It has the addresses of the ready pods with the starter.
+# The DNS name that tells a new pod whether another one is serving. It has the addresses of the ready pods.
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,7 +11,6 @@ spec:
   # serves. With more, it could wait forever for a pod without the starter.
   selector:
     app.kubernetes.io/name: barrel-p2p
-    barrel-p2p.example.org/node: "true"
   ports:
     - name: p2p
       protocol: UDP

@@ -60,7 +60,9 @@ take_manifests() {
     fi
 }
 
-edit() { sed -i "$@" "$MANIFESTS/${WORKLOAD%/*}.yaml"; }
+# Edits the workload, and the health settings that a component adds to it. Released manifests have no component.
+edit() { sed -i "$@" "$MANIFESTS/${WORKLOAD%/*}.yaml" $(find deploy -name health.yaml); }
+add_component() { sed -i "s|# \(- .*/$1\)$|\1|" "$MANIFESTS/kustomization.yaml"; }
 replicas() { edit "s/replicas: .*/replicas: $1/"; }
 set_variable() { unset_variable "$1"; edit "s|^          env:\$|&\n            - name: $1\n              value: \"$2\"|"; }
 unset_variable() { edit -zE "s/ +- name: $1\n( {14}[^\n]*\n)+//"; }
@@ -85,6 +87,15 @@ apply() {
 }
 
 scale() { must scale "$WORKLOAD" --replicas="$1"; }
+
+# Gives the pods their DataSource, and applies the overlay that enables the database.
+apply_database_overlay() {
+    start_postgresql
+    add_data_source
+    set_variable BARREL_P2P_JDBC_INITIALIZESCHEMA always
+    apply deploy/kubernetes-to-database/$([ $CHOICE = volumes ] && echo with || echo without)-volumes
+}
+
 rolling_update() { must rollout restart "$WORKLOAD"; }
 
 # These steps look at the pods and disturb them.
@@ -103,9 +114,16 @@ alive_are() {
     [ "$(for ip in $(pods '.status.podIP // empty'); do http "$ip" /actuator/health/liveness -o /dev/null && echo; done | wc -l)" = "$1" ]
 }
 
+identities() {
+    local ip
+    for ip in $(pods .status.podIP); do
+        http "$ip" /actuator/p2p | jq -er .node.id && http "$ip" /actuator/p2p/auth | jq -er .identity.publicKey || return
+    done
+}
+
 # Usage: await_rollout REPLICAS [SECONDS]
 await_rollout() {
-    k rollout status "$WORKLOAD" --timeout="${2:-580}s" &>> "$LOGS/kubectl.log" && await 200 only_ready_are "$1" || fail "the rollout stalls"
+    k rollout status "$WORKLOAD" --timeout="${2:-580}s" &>> "$LOGS/kubectl.log" && await 200 only_ready_are "$1" || fail "the rollout does not complete"
 }
 
 # Kills the JVM of each ready pod, as a lack of memory would.
@@ -191,23 +209,23 @@ only_the_third_choice_may_lose_data() {
 
 # Watches for a minute longer than the bootstrap timeout, if there is one, which covers the caches of DNS. The kubelet's log has
 # every change, so even a new pod that was ready for a moment fails the scenario.
-rollout_stays_stopped() {
+rollout_stays_stalled() {
     [ $CHOICE != neither ] || sleep "$BOOTSTRAP_TIMEOUT"
     sleep 60
     grep ' ready$' "$LOGS/kubelet.log" | grep -vwF "$OLD_ADDRESSES" && fail "a new pod became ready $1"
     [ "$(grep -c ' terminating$' "$LOGS/kubelet.log")" -lt $FEWEST ] || fail "a pod was stopped $1"
-    note "the rollout stayed stopped $1"
+    note "the rollout stayed stalled $1"
 }
 
-# Usage: rollout_stays_stopped_also_after_a_restart PODS. Expects an update whose new pods cannot join the old ones.
-rollout_stays_stopped_also_after_a_restart() {
+# Usage: rollout_stays_stalled_also_after_a_restart PODS. Expects an update whose new pods cannot join the old ones.
+rollout_stays_stalled_also_after_a_restart() {
     await 240 alive_are "$1" || fail "the new pods do not start"
-    rollout_stays_stopped "while the old pods served"
+    rollout_stays_stalled "while the old pods served"
     nothing_is_lost
     situation "$SITUATION, and the old pods restart"
     kill_ready_jvms
     await 240 alive_are "$1" || fail "the old pods do not restart"
-    rollout_stays_stopped "after the old pods' JVMs were killed"
+    rollout_stays_stalled "after the old pods' JVMs were killed"
     write
 }
 

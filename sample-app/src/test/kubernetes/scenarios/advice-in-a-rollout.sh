@@ -1,4 +1,4 @@
-# A rollout has stopped, and the operator does what the problem too_few_peers advises. The manifests of 3bbcb1f have no ready-dns-name.
+# A rollout has stalled, and the operator does what the problem too_few_peers advises. The manifests of 3bbcb1f have no ready-dns-name.
 # Variants: neither neither@3bbcb1f
 . "$(dirname "$0")/../control-plane.sh"
 

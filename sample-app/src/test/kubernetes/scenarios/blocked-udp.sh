@@ -1,5 +1,5 @@
-# UDP is blocked between all pods, and an update begins. With a database or volumes it ends, each pod accepts writes, and these
-# merge once UDP passes. With neither it stops until then.
+# UDP is blocked between all pods, and an update begins. With a database or volumes it completes, each pod accepts writes, and these
+# merge once UDP passes. With neither it stalls until then.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
@@ -11,7 +11,7 @@ situation "blocked UDP"
 block_udp
 rolling_update
 if [ $CHOICE = neither ]; then
-    rollout_stays_stopped_also_after_a_restart 2
+    rollout_stays_stalled_also_after_a_restart 2
 else
     rolls_out 2
     sleep 60

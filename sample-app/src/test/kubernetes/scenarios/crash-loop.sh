@@ -1,4 +1,4 @@
-# All pods crash at their start because of a wrong setting. The rollout of the correction ends, with the default timeouts.
+# All pods crash at their start because of a wrong setting. The rollout of the correction completes, with the default timeouts.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 

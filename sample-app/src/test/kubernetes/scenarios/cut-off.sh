@@ -34,7 +34,7 @@ if [ $CHOICE != volumes ]; then
 fi
 nft delete table inet database
 if [ $CHOICE = neither ]; then
-    rollout_stays_stopped "while UDP was blocked"
+    rollout_stays_stalled "while UDP was blocked"
     repair
     unblock_udp
 fi

@@ -1,4 +1,4 @@
-# DNS fails, and an update begins. It ends with a database or volumes, and otherwise stops until DNS answers again.
+# DNS fails, and an update begins. It completes with a database or volumes, and otherwise stalls until DNS answers again.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
@@ -8,7 +8,7 @@ situation "failing DNS"
 stop_dns
 rolling_update
 if [ $CHOICE = neither ]; then
-    rollout_stays_stopped_also_after_a_restart 2
+    rollout_stays_stalled_also_after_a_restart 2
 else
     rolls_out $FEWEST
 fi

@@ -18,7 +18,7 @@ block_udp ip saddr "$old" ip daddr != "$old"
 block_udp ip daddr "$old" ip saddr != "$old"
 rolling_update
 await 240 alive_are 4 && await 120 have_one_peer_each || fail "the new pods do not find each other"
-rollout_stays_stopped_also_after_a_restart 4
+rollout_stays_stalled_also_after_a_restart 4
 
 repair
 unblock_udp

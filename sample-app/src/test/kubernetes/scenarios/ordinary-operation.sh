@@ -9,6 +9,7 @@ evict() {
 
 situation "the first rollout"
 first_rollout 3
+[ "$(pods .spec.nodeName | sort -u | wc -l)" = 3 ] || fail "two pods share a machine"
 nothing_is_lost
 
 situation "a rolling update, scaling and evictions"
@@ -20,7 +21,7 @@ scale 3
 rolls_out 3
 set -- $(pods .metadata.name)
 evict "$1" || fail "the first eviction is refused"
-[ $CHOICE != database ] && evict "$2" && fail "the disruption budget allows two evictions at once"
+evict "$2" && fail "the disruption budget allows two evictions at once"
 await 200 evict "$2" || fail "the second eviction is refused"
 await_rollout 3
 nothing_is_lost

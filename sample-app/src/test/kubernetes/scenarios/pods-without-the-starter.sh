@@ -1,4 +1,4 @@
-# The application first runs without the starter. The rollout that adds it ends before the bootstrap timeout, although old pods serve.
+# The application first runs without the starter. The rollout that adds it completes before the bootstrap timeout, although old pods serve.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 

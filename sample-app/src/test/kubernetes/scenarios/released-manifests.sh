@@ -5,12 +5,6 @@
 
 set -o pipefail
 
-identities() {
-    for ip in $(pods .status.podIP); do
-        http "$ip" /actuator/p2p | jq -er .node.id && http "$ip" /actuator/p2p/auth | jq -er .identity.publicKey || return
-    done
-}
-
 [ "$RELEASE" != 43d6d32 ] || image_tag previous
 first_rollout 2
 before=$(identities) || fail "the pods show no identities"
@@ -25,3 +19,4 @@ apply
 await_rollout 2
 [ $CHOICE != volumes ] || [ "$(identities)" = "$before" ] || fail "a node has another name or key than" $before
 nothing_is_lost
+! grep -E "node_isolated|not_joined" "$LOGS"/barrel-p2p-*.log || fail "a pod was cut off"

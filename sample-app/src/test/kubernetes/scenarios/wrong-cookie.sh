@@ -1,4 +1,4 @@
-# A rollout with a wrong cookie stops. Nothing is lost when the old pod's JVM restarts, and a rollout with the right one ends.
+# A rollout with a wrong cookie stalls. Nothing is lost when the old pod's JVM restarts, and a rollout with the right one completes.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
@@ -10,7 +10,7 @@ new_cookie
 apply
 if [ $CHOICE = volumes ]; then
     await 120 ready_are 1 && await 240 alive_are 2 || fail "the new pod does not start"
-    rollout_stays_stopped "while the old pod served"
+    rollout_stays_stalled "while the old pod served"
     nothing_is_lost
     # While the old pod is down, nobody refuses the new one, and the rollout may go on. The repair must accept both cookies.
     situation "a wrong cookie, and the old pods restart"
@@ -19,7 +19,7 @@ if [ $CHOICE = volumes ]; then
     write
     sed s/COOKIE=/PREVIOUSCOOKIES_0=/ cookie.env >> right.env
 else
-    rollout_stays_stopped_also_after_a_restart 2
+    rollout_stays_stalled_also_after_a_restart 2
 fi
 
 repair

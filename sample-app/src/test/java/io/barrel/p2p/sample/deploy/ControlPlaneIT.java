@@ -123,7 +123,7 @@ class ControlPlaneIT {
                 .environment("VARIANT", name.substring(slash + 1))
                 .environment("IMAGE", image.toString())
                 .environment("LOGS", logs.toString());
-        if (name.contains("/database") || name.startsWith("cut-off/")) {
+        if (name.contains("database") || name.startsWith("cut-off/")) {
             command.environment("PATH", System.getenv("PATH") + File.pathSeparator + postgresql());
         }
         try (ChildProcess scenario = command.start(logs.resolve("scenario.log"))) {
