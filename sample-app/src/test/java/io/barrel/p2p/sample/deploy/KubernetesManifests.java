@@ -1,5 +1,7 @@
 package io.barrel.p2p.sample.deploy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -18,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What is applied from one of the directories {@code deploy/kubernetes*}. */
 final class KubernetesManifests {
@@ -49,35 +52,66 @@ final class KubernetesManifests {
     private final List<HasMetadata> objects;
 
     KubernetesManifests(Workload workload) {
-        this.workload = workload;
-        this.kustomization = DeployFiles.yaml(workload.directory().resolve("kustomization.yaml"));
-        this.objects = applied(workload.directory()).stream()
-                .map(KubernetesObjects::read)
-                .toList();
+        this(workload, workload.directory());
     }
 
-    /** The resources of a kustomization and of its bases, with its patches. */
-    private static List<JsonNode> applied(Path directory) {
+    /** What an overlay of that workload applies, with these further components. */
+    KubernetesManifests(Workload workload, Path overlay, String... components) {
+        this.workload = workload;
+        this.kustomization = DeployFiles.yaml(overlay.resolve("kustomization.yaml"));
+        List<JsonNode> resources = apply(overlay, new ArrayList<>());
+        for (String component : components) {
+            apply(DIRECTORY.resolveSibling("kubernetes-components").resolve(component), resources);
+        }
+        this.objects = resources.stream().map(KubernetesObjects::read).toList();
+    }
+
+    /** Adds the resources of a kustomization, of its bases and of its components, and applies its patches to all. */
+    private static List<JsonNode> apply(Path directory, List<JsonNode> resources) {
         JsonNode kustomization = DeployFiles.yaml(directory.resolve("kustomization.yaml"));
-        List<JsonNode> resources = new ArrayList<>();
         for (String resource : DeployFiles.strings(kustomization.path("resources"))) {
             Path path = directory.resolve(resource);
-            resources.addAll(Files.isDirectory(path) ? applied(path) : List.of(DeployFiles.yaml(path)));
+            resources.addAll(Files.isDirectory(path) ? apply(path, new ArrayList<>()) : List.of(DeployFiles.yaml(path)));
         }
+        DeployFiles.strings(kustomization.path("components")).forEach(path -> apply(directory.resolve(path), resources));
         for (JsonNode entry : kustomization.path("patches")) {
-            JsonNode patch = DeployFiles.parseYaml(entry.path("patch").asString());
-            JsonNode target = resources.stream()
-                    .filter(resource -> resource.path("kind").equals(patch.path("kind"))
-                            && resource.at("/metadata/name").equals(patch.at("/metadata/name")))
-                    .findFirst()
-                    .orElseThrow();
+            JsonNode patch = entry.has("path")
+                    ? DeployFiles.yaml(directory.resolve(entry.path("path").asString()))
+                    : DeployFiles.parseYaml(entry.path("patch").asString());
+            String kind = entry.at("/target/kind").asString(patch.path("kind").asString());
+            String name = entry.at("/target/name").asString(patch.at("/metadata/name").asString());
+            List<JsonNode> targets = resources.stream()
+                    .filter(resource -> resource.path("kind").asString().matches(kind)
+                            && resource.at("/metadata/name").asString().matches(name))
+                    .toList();
+            assertThat(targets).as("the targets of %s", entry).isNotEmpty();
             if (patch.has("$patch")) {
-                resources.remove(target);
+                resources.removeAll(targets);
             } else {
-                JsonMapper.shared().readerForUpdating(target).readValue(patch);
+                targets.forEach(target -> merge(target.path("spec"), patch.path("spec")));
             }
         }
         return resources;
+    }
+
+    /** A strategic merge, for lists whose elements are identified by their names. */
+    private static void merge(JsonNode target, JsonNode patch) {
+        if (target instanceof ArrayNode list) {
+            for (JsonNode element : patch) {
+                list.valueStream()
+                        .filter(present -> present.path("name").equals(element.path("name")))
+                        .findFirst()
+                        .ifPresentOrElse(present -> merge(present, element), () -> list.add(element.deepCopy()));
+            }
+            return;
+        }
+        patch.forEachEntry((field, value) -> {
+            if (target.path(field).isContainer()) {
+                merge(target.path(field), value);
+            } else {
+                ((ObjectNode) target).set(field, value.deepCopy());
+            }
+        });
     }
 
     JsonNode kustomization() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,6 +153,29 @@ class KubernetesManifestsTests {
         assertThat(written(egress.get(1).getPorts())).containsExactly("53/UDP", "53/TCP");
         assertThat(written(egress.get(2).getPorts())).containsExactly("5432/TCP", "3306/TCP");
         assertThat(egress).hasSize(3);
+    }
+
+    @Test
+    void policyAdmitsMembersOverUdpAndSelectsOnlyTheWorkload() {
+        NetworkPolicySpec policy = manifests.one(NetworkPolicy.class).getSpec();
+        Map<String, String> name = Map.of("app.kubernetes.io/name", "barrel-p2p");
+
+        assertThat(policy.getPodSelector().getMatchLabels()).isEqualTo(name);
+        assertThat(Stream.of(policy.getIngress().get(0).getFrom(), policy.getEgress().get(0).getTo()))
+                .allSatisfy(peers -> assertThat(peers)
+                        .extracting(peer -> peer.getPodSelector().getMatchLabels())
+                        .containsExactly(name, Map.of("barrel-p2p.example.org/member", "true")));
+    }
+
+    @Test
+    void overlayEnablesTheDatabaseAndChangesNothingElse() {
+        String overlay = workload == Workload.STATEFUL_SET ? "with-volumes" : "without-volumes";
+        KubernetesManifests moved =
+                new KubernetesManifests(workload, DeployFiles.DEPLOY.resolve("kubernetes-to-database/" + overlay));
+
+        assertThat(moved.container().getEnv().remove(new EnvVar("BARREL_P2P_JDBC_ENABLED", "true", null)))
+                .isTrue();
+        assertThat(moved.objects()).isEqualTo(manifests.objects());
     }
 
     @Test

@@ -1,15 +1,21 @@
 package io.barrel.p2p.sample.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the three sets of manifests do differently, and what they must not. */
@@ -20,14 +26,56 @@ class KubernetesWorkloadsTests {
     private final KubernetesManifests deployment = new KubernetesManifests(Workload.DEPLOYMENT);
 
     @Test
-    void databaseNeedsNoServiceNoVolumeAndNoHealthSetting() {
-        assertThat(database.objects()).singleElement().isInstanceOf(Deployment.class);
-        assertThat(database.pod().getVolumes()).isEmpty();
+    void databaseNeedsNoServiceNoPersistentVolumeAndNoHealthSetting() {
+        assertThat(database.objects()).hasExactlyElementsOfTypes(Deployment.class, PodDisruptionBudget.class);
+        assertThat(database.pod().getVolumes()).allMatch(volume -> volume.getEmptyDir() != null);
         assertThat(database.environment("10.0.0.7"))
-                .containsOnlyKeys("BARREL_P2P_JDBC_ENABLED", "BARREL_P2P_LISTENPORT", "BARREL_P2P_CLUSTERNAME")
+                .containsOnlyKeys(
+                        "BARREL_P2P_JDBC_ENABLED", "BARREL_P2P_LISTENPORT", "BARREL_P2P_CLUSTERNAME", "BARREL_P2P_DATADIR")
                 .containsEntry(
                         "BARREL_P2P_LISTENPORT",
                         database.port("p2p").getContainerPort().toString());
+    }
+
+    @Test
+    void podWithADatabaseWritesOnlyToItsEmptyDir() {
+        assertThat(database.container().getVolumeMounts())
+                .extracting(VolumeMount::getMountPath)
+                .containsExactly("/tmp");
+        assertThat(database.environment("10.0.0.7").get("BARREL_P2P_DATADIR")).startsWith("/tmp/");
+    }
+
+    @Test
+    void podsWithADatabaseAreSpreadAndEvictedLikeTheOthers() {
+        assertThat(database.pod().getTopologySpreadConstraints())
+                .isEqualTo(set.pod().getTopologySpreadConstraints());
+        assertThat(database.one(PodDisruptionBudget.class).getSpec())
+                .isEqualTo(set.one(PodDisruptionBudget.class).getSpec());
+    }
+
+    /** The pods of the released StatefulSet have only the name label. */
+    @Test
+    void componentGivesTheStatefulSetTheHealthSettingsAndASecondServiceForAllItsPods() {
+        KubernetesManifests waiting =
+                new KubernetesManifests(Workload.STATEFUL_SET, KubernetesManifests.DIRECTORY, "wait-for-peers");
+
+        assertThat(waiting.environment("10.0.0.7")).isEqualTo(deployment.environment("10.0.0.7"));
+        assertThat(Stream.of("barrel-p2p-peers", "barrel-p2p-ready"))
+                .extracting(name -> waiting.one(Service.class, name).getSpec().getSelector())
+                .containsOnly(Map.of("app.kubernetes.io/name", "barrel-p2p"));
+    }
+
+    @Test
+    void initContainerClosesTheDataDirectoryOfTheImageWithoutPrivileges() {
+        KubernetesManifests restored =
+                new KubernetesManifests(Workload.STATEFUL_SET, KubernetesManifests.DIRECTORY, "restored-volume");
+        Container init = restored.pod().getInitContainers().get(0);
+
+        assertThat(init.getCommand())
+                .last(STRING)
+                .endsWith("chmod -R go= " + Dockerfile.read().image().environment().get("BARREL_P2P_DATADIR"));
+        assertThat(init.getVolumeMounts()).containsExactly(set.container().getVolumeMounts().get(0));
+        assertThat(init.getSecurityContext()).isEqualTo(set.container().getSecurityContext());
     }
 
     /** With a fixed node name, the peers would refuse a pod that has got a new volume. */

@@ -123,6 +123,16 @@ class SecureFilesTests {
     }
 
     @Test
+    void modeThatFsGroupGivesIsRefusedWithARepairForACrashingPod() throws IOException {
+        Path file = root.resolve("node.key");
+        files.write(file, new byte[32]);
+        setMode(file, "rw-rw----");
+
+        assertThat(catchThrowableOfType(NodeStartException.class, () -> files.readSecret(file, 32)).remedy())
+                .contains("init container", "chmod -R go=", "OnRootMismatch");
+    }
+
+    @Test
     @Requires(HostFeature.POSIX_MODES)
     void aReadOnlySecretIsFine() throws IOException {
         Path file = root.resolve("node.key");
