@@ -11,7 +11,7 @@ public sealed interface GossipMessage {
     /** Max broadcasts that one message names. */
     int MAX_IDS = 256;
 
-    /** A broadcast in full (GOSSIP in the paper). {@code mesh} is 0, or the digest of a {@link FullMesh}. */
+    /** A broadcast in full (GOSSIP in the paper). {@code mesh} is 0, or a digest: see {@link FullMesh}. */
     record Push(
             MessageId id,
             String topic,
@@ -22,6 +22,9 @@ public sealed interface GossipMessage {
             long mesh)
             implements GossipMessage {
 
+        /** The digest of no mesh. Each release forwards such a copy over the tree, and changes no edge for it. */
+        static final long KEEP_TREE = 1;
+
         /** Copies the context. */
         public Push {
             context = Map.copyOf(context);
@@ -30,6 +33,11 @@ public sealed interface GossipMessage {
         /** A copy that has made that many hops. */
         Push after(int hops) {
             return new Push(id, topic, origin, hops, payload, context, mesh);
+        }
+
+        /** A copy that makes no edge eager or lazy. */
+        Push keepingTree() {
+            return mesh == 0 ? new Push(id, topic, origin, round, payload, context, KEEP_TREE) : this;
         }
     }
 

@@ -49,6 +49,11 @@ final class LazyPushQueue {
         }
     }
 
+    /** The broadcasts that wait to be announced to the peer, oldest first. */
+    List<MessageId> queuedFor(NodeId peer) {
+        return List.copyOf(queued.getOrDefault(peer, Map.of()).keySet());
+    }
+
     void removePeer(NodeId peer) {
         queued.remove(peer);
     }

@@ -67,7 +67,6 @@ public final class Plumtree {
     private final Predicate<Push> outdated;
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final PushPeers tree = new PushPeers();
-    private final PruneArbiter pruneArbiter = new PruneArbiter();
     private final SeenIds seen;
     private final MessageCache cache;
     private final MissingMessages missing;
@@ -75,10 +74,12 @@ public final class Plumtree {
     private final LazyPushQueue deferred;
     private final Map<NodeId, Long> memberSince = new HashMap<>();
     private final FullMesh mesh;
+    private final TreeShaper shaper;
     private long bytesSinceDeferred;
     private boolean sweeping;
     private long leftAt = Long.MIN_VALUE;
     private boolean left;
+    private long digestAfterLeave;
 
     /**
      * A machine without neighbours.
@@ -113,6 +114,7 @@ public final class Plumtree {
         this.announcements = new LazyPushQueue(
                 new GossipTimer.Flush(), config.announceDelay().toMillis(), effects);
         this.deferred = new LazyPushQueue(new GossipTimer.FlushDeferred(), MESH_DEFER_MILLIS, effects);
+        this.shaper = new TreeShaper(tree, cache, missing, config.optimizationThreshold(), this::pushQueued, effects);
     }
 
     /**
@@ -122,6 +124,8 @@ public final class Plumtree {
     public void onLeaving(long now) {
         leftAt = now;
         left = true;
+        // A tree that is pruned around this node would fall apart without it. A mesh has no tree yet, and would flood.
+        digestAfterLeave = mesh.digestToPublish() == 0 ? Push.KEEP_TREE : 0;
         tree.makeAllEager();
         forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
         deferred.drainTo((peer, announcement) -> {
@@ -149,7 +153,7 @@ public final class Plumtree {
     /** A peer left the active view. */
     public void onNeighbourDown(NodeId peer) {
         mesh.invalidate();
-        tree.remove(peer);
+        shaper.onNeighbourDown(peer, !left);
         announcements.removePeer(peer);
         missing.removePeer(peer);
         deferred.removePeer(peer);
@@ -185,7 +189,9 @@ public final class Plumtree {
         if (message instanceof Push push) {
             onPush(from, push, now);
         } else if (message instanceof IHave have) {
-            have.announcements().forEach(announcement -> onAnnouncement(from, announcement, now));
+            onAnnounced(from, have.announcements(), now);
+        } else if (message instanceof Graft graft && graft.ids().isEmpty()) {
+            shaper.onEmptyGraft(from);
         } else if (message instanceof Graft graft) {
             onGraft(from, graft.ids(), now);
         } else if (message instanceof Prune) {
@@ -197,17 +203,15 @@ public final class Plumtree {
 
     /** This node publishes a broadcast. The payload belongs to the machine from now on. */
     public void publish(String topic, ByteBuffer payload, Map<String, String> context, long now) {
-        long digest = left ? 0 : mesh.digestToPublish();
-        if (digest == 0 && !tree.hasEager()) {
+        long digest = left ? digestAfterLeave : mesh.digestToPublish();
+        if (!mesh.isCoveredBy(digest) && !tree.hasEager()) {
             // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
             // half a second later.
             tree.makeAllEager();
         }
-        if (digest == 0) {
-            pruneArbiter.mayPrune(self, now);
-        }
         MessageId id = new MessageId(random.nextLong(), random.nextLong());
         Push push = new Push(id, topic, self, 0, payload, context, digest);
+        shaper.mayPrune(push, now);
         deliverAndForward(push, null, now);
         if (left && !push.topic().startsWith(Gossip.RESERVED_PREFIX)) {
             forward(List.of(push));
@@ -223,17 +227,11 @@ public final class Plumtree {
     private void onPush(NodeId from, Push push, long now) {
         announcements.drop(from, push.id());
         deferred.drop(from, push.id());
-        boolean mayPrune = push.mesh() == 0 && pruneArbiter.mayPrune(push.origin(), now);
         if (seen.contains(push.id())) {
-            if (mayPrune && tree.contains(from)) {
-                tree.makeLazy(from);
-                effects.send(from, new Prune());
-            }
+            shaper.onDuplicate(from, push, now);
             return;
         }
-        if (push.mesh() == 0 && tree.contains(from)) {
-            updateTree(from, push, mayPrune);
-        }
+        shaper.onFirstCopy(from, push, now);
         // Bounded, because neighbours would refuse a broadcast with a greater round, even if another node made it up.
         int round = Math.min(push.round() + 1, GossipCodec.MAX_ROUND);
         deliverAndForward(push.after(round), from, now);
@@ -244,17 +242,6 @@ public final class Plumtree {
         seen.add(id, now);
         missing.resolve(id);
         sweepLater();
-    }
-
-    /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
-    private void updateTree(NodeId from, Push push, boolean mayPrune) {
-        NodeId shorter =
-                !mayPrune ? null : missing.shorterPath(push.id(), push.round() - config.optimizationThreshold(), tree);
-        if (shorter == null) {
-            tree.makeEager(from);
-        } else {
-            swap(from, shorter);
-        }
     }
 
     /** Delivers a new broadcast and passes it on. Its round is the number of hops to this node. */
@@ -311,41 +298,27 @@ public final class Plumtree {
         }
     }
 
-    private void onAnnouncement(NodeId from, Announcement announcement, long now) {
-        announcements.drop(from, announcement.id());
-        deferred.drop(from, announcement.id());
-        if (seen.contains(announcement.id())) {
-            optimize(from, announcement, now);
-        } else if (missing.onAnnounced(announcement, from)) {
-            effects.schedule(
-                    new GossipTimer.Missing(announcement.id()),
-                    config.graftTimeout().toMillis());
+    private void onAnnounced(NodeId from, List<Announcement> announced, long now) {
+        for (Announcement announcement : announced) {
+            announcements.drop(from, announcement.id());
+            deferred.drop(from, announcement.id());
+            if (!seen.contains(announcement.id()) && missing.onAnnounced(announcement, from)) {
+                effects.schedule(
+                        new GossipTimer.Missing(announcement.id()),
+                        config.graftTimeout().toMillis());
+            }
         }
+        announced.forEach(announcement -> shaper.onLateAnnouncement(from, announcement, now));
     }
 
-    /**
-     * Announcements are delayed, so one may come after the broadcast itself. A shorter path can show then too, not only
-     * in the order of the paper. The round of the copy that came from the parent was one less than what is passed on.
-     */
-    private void optimize(NodeId from, Announcement announcement, long now) {
-        MessageCache.CachedPush cached = cache.get(announcement.id());
-        NodeId parent = cached == null ? null : cached.from();
-        if (cached != null
-                && parent != null
-                && tree.isLazy(from)
-                && tree.isEager(parent)
-                && cached.push().round() - 1 - announcement.round() >= config.optimizationThreshold()
-                && pruneArbiter.mayPrune(cached.push().origin(), now)) {
-            swap(parent, from);
-        }
-    }
-
-    /** Makes the edge to one peer eager and that to another lazy. */
-    private void swap(NodeId longer, NodeId shorter) {
-        tree.makeEager(shorter);
-        effects.send(shorter, new Graft(List.of()));
-        if (tree.makeLazy(longer)) {
-            effects.send(longer, new Prune());
+    /** The edge to a peer has become eager, and its former path may not bring what waits to be announced to it. */
+    private void pushQueued(NodeId peer) {
+        for (MessageId id : announcements.queuedFor(peer)) {
+            MessageCache.CachedPush cached = cache.get(id);
+            if (cached != null && !mesh.isCoveredBy(cached.push().mesh()) && !congested.test(peer)) {
+                announcements.drop(peer, id);
+                effects.send(peer, cached.push().keepingTree());
+            }
         }
     }
 
@@ -399,6 +372,7 @@ public final class Plumtree {
     }
 
     private void reannounce(NodeId peer, long now) {
+        shaper.onLinked(now);
         cache.newest(GossipMessage.MAX_IDS, now - REANNOUNCE_MILLIS, owedSince(peer)).stream()
                 .filter(outdated.negate())
                 .forEach(push -> announcements.add(peer, new Announcement(push.id(), push.round())));

@@ -15,6 +15,11 @@ final class Latencies {
     private static final int PER_SECOND = 40;
     private static final int WARM_UP_PER_SECOND = 400;
 
+    /** So few that the tree can change between two of them. */
+    private static final int SPARSE_PER_SECOND = 1;
+
+    private static final int SPARSE_SECONDS = Integer.getInteger("bench.sparse", 100);
+
     private final RunningCluster cluster;
     private final Network network;
     private final int count;
@@ -28,9 +33,13 @@ final class Latencies {
         this.results = results;
     }
 
-    /** Members take turns. */
+    /** Members take turns. Sparse traffic follows, with the last of the delays. */
     void broadcasts() throws IOException {
-        measure("Broadcast", number -> cluster.member(number % cluster.size()).ask("publish " + number));
+        IntFunction<String> publish =
+                number -> cluster.member(number % cluster.size()).ask("publish " + number);
+        measure("Broadcast", publish);
+        Delay last = Delay.CHOSEN.get(Delay.CHOSEN.size() - 1);
+        measure("Broadcast, " + last.title() + ", 1/s", publish, SPARSE_SECONDS * SPARSE_PER_SECOND, SPARSE_PER_SECOND);
     }
 
     /** The first member writes. */
@@ -47,13 +56,16 @@ final class Latencies {
         for (Delay delay : Delay.CHOSEN) {
             network.set(delay);
             await(send(operation, PER_SECOND, PER_SECOND)); // the transports adapt to the new round trip
-            Supplier<Usage> meter = Usage.fromNow(cluster.members());
-            long[] begun = send(operation, count, PER_SECOND);
-            Usage usage = meter.get();
-            String row = what + ", " + delay.title();
-            results.add(row, await(begun), usage.nanos() / count);
-            results.add(new Figure(row + ", packets", "each"), (double) usage.packets() / count);
+            measure(what + ", " + delay.title(), operation, count, PER_SECOND);
         }
+    }
+
+    private void measure(String row, IntFunction<String> operation, int times, int perSecond) throws IOException {
+        Supplier<Usage> meter = Usage.fromNow(cluster.members());
+        long[] begun = send(operation, times, perSecond);
+        Usage usage = meter.get();
+        results.add(row, await(begun), usage.nanos() / times);
+        results.add(new Figure(row + ", packets", "each"), (double) usage.packets() / times);
     }
 
     /** Keeps a fixed schedule, and returns when each operation began. */

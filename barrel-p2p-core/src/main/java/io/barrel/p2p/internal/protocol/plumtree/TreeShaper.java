@@ -1,0 +1,163 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Decides which edges are eager (docs/contributing/protocol.md, sections 6.3 and 6.5). In doubt an edge is eager: a cycle costs
+ * duplicates until it is pruned, whereas a divided tree delays broadcasts by the graft timeout.
+ */
+final class TreeShaper {
+
+    /** For so many milliseconds, a broadcast that has pruned an edge here may still be pruning others elsewhere. */
+    static final long IN_FLIGHT_MILLIS = 100;
+
+    private final PushPeers tree;
+    private final MessageCache cache;
+    private final MissingMessages missing;
+    private final int threshold;
+    private final Consumer<NodeId> pushQueued;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
+    private final PruneArbiter arbiter = new PruneArbiter();
+
+    /** When the broadcasts of the arbiter's present origin have pruned the edge to a neighbour. */
+    private final Map<NodeId, Long> prunedAt = new HashMap<>();
+
+    private long linkedAt = Long.MIN_VALUE;
+
+    /**
+     * Changes the edges of that tree.
+     *
+     * @param threshold how many hops a lazy edge must save to replace an eager one
+     * @param pushQueued sends a peer in full the broadcasts that wait to be announced to it
+     */
+    TreeShaper(
+            PushPeers tree,
+            MessageCache cache,
+            MissingMessages missing,
+            int threshold,
+            Consumer<NodeId> pushQueued,
+            Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+        this.tree = tree;
+        this.cache = cache;
+        this.missing = missing;
+        this.threshold = threshold;
+        this.pushQueued = pushQueued;
+        this.effects = effects;
+    }
+
+    /**
+     * Records a broadcast, and returns whether it may prune edges. If it takes that right from another origin, the
+     * latest prunes are undone, because the two broadcasts may cut one cycle at two edges.
+     */
+    boolean mayPrune(Push push, long now) {
+        if (push.mesh() != 0) {
+            return false;
+        }
+        boolean sameOrigin = arbiter.isHeldBy(push.origin());
+        boolean may = arbiter.mayPrune(push.origin(), now);
+        if (may && !sameOrigin) {
+            tree.lazy().stream()
+                    .filter(peer -> prunedAt.getOrDefault(peer, Long.MIN_VALUE) > now - IN_FLIGHT_MILLIS)
+                    .forEach(this::graft);
+            prunedAt.clear();
+        }
+        return may;
+    }
+
+    void onDuplicate(NodeId from, Push push, long now) {
+        if (mayPrune(push, now) && tree.contains(from)) {
+            prune(from, now);
+        }
+    }
+
+    /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
+    void onFirstCopy(NodeId from, Push push, long now) {
+        boolean mayPrune = mayPrune(push, now);
+        if (push.mesh() != 0 || !tree.contains(from)) {
+            return;
+        }
+        NodeId shorter =
+                mayPrune && missing.size() == 1 ? missing.shorterPath(push.id(), push.round() - threshold, tree) : null;
+        if (shorter == null) {
+            tree.makeEager(from);
+        } else {
+            swap(from, shorter, now);
+        }
+    }
+
+    /**
+     * Announcements are delayed, so one may come after the broadcast itself. A shorter path can show then too, not only
+     * in the order of the paper. The round of the copy that came from the parent was one less than what is passed on.
+     */
+    void onLateAnnouncement(NodeId from, Announcement announcement, long now) {
+        MessageCache.CachedPush cached = cache.get(announcement.id());
+        NodeId parent = cached == null ? null : cached.from();
+        if (cached != null
+                && parent != null
+                && cached.since() >= linkedAt
+                && missing.size() == 0
+                && tree.isLazy(from)
+                && tree.isEager(parent)
+                && cached.push().round() - 1 - announcement.round() >= threshold
+                && mayPrune(cached.push(), now)) {
+            swap(parent, from, now);
+        }
+    }
+
+    /** Replaces an eager edge. No other broadcast may be missing, because the longer path might be bringing it. */
+    private void swap(NodeId longer, NodeId shorter, long now) {
+        graft(shorter);
+        if (tree.isEager(longer)) {
+            prune(longer, now);
+        }
+    }
+
+    /** A neighbour or its link is new. It announces earlier broadcasts, whose rounds say nothing of today's tree. */
+    void onLinked(long now) {
+        linkedAt = now;
+    }
+
+    /**
+     * Removes a neighbour. If its edge was eager, the tree may be divided, so each other neighbour gets an empty GRAFT.
+     * Each of those makes one more edge eager, and hardly ever do all of them stay within one part.
+     */
+    void onNeighbourDown(NodeId peer, boolean repair) {
+        boolean wasEager = tree.isEager(peer);
+        tree.remove(peer);
+        prunedAt.remove(peer);
+        if (wasEager && repair) {
+            List.copyOf(tree.peers()).forEach(this::graft);
+        }
+    }
+
+    /** Over an edge that is eager already, an empty GRAFT asks for one of this node's lazy edges. */
+    void onEmptyGraft(NodeId from) {
+        if (tree.isEager(from)) {
+            tree.lazy().stream().findFirst().ifPresent(this::graft);
+        } else if (tree.isLazy(from)) {
+            tree.makeEager(from);
+            pushQueued.accept(from);
+        }
+    }
+
+    private void graft(NodeId peer) {
+        tree.makeEager(peer);
+        effects.send(peer, new Graft(List.of()));
+        pushQueued.accept(peer);
+    }
+
+    private void prune(NodeId peer, long now) {
+        tree.makeLazy(peer);
+        prunedAt.put(peer, now);
+        effects.send(peer, new Prune());
+    }
+}
