@@ -21,6 +21,8 @@ class BroadcastDelayTests {
 
         assertThat(all.lost()).isZero();
         assertThat(all.each(all.late())).isLessThan(0.005);
-        assertThat(all.each(all.copies()) / (nodes - 1)).as("copies; a flood has 4").isLessThan(2.5);
+        assertThat(all.each(all.copies()) / (nodes - 1))
+                .as("copies; a flood has 4")
+                .isLessThan(2.5);
     }
 }

@@ -71,15 +71,18 @@ final class KubernetesManifests {
         JsonNode kustomization = DeployFiles.yaml(directory.resolve("kustomization.yaml"));
         for (String resource : DeployFiles.strings(kustomization.path("resources"))) {
             Path path = directory.resolve(resource);
-            resources.addAll(Files.isDirectory(path) ? apply(path, new ArrayList<>()) : List.of(DeployFiles.yaml(path)));
+            resources.addAll(
+                    Files.isDirectory(path) ? apply(path, new ArrayList<>()) : List.of(DeployFiles.yaml(path)));
         }
-        DeployFiles.strings(kustomization.path("components")).forEach(path -> apply(directory.resolve(path), resources));
+        DeployFiles.strings(kustomization.path("components"))
+                .forEach(path -> apply(directory.resolve(path), resources));
         for (JsonNode entry : kustomization.path("patches")) {
             JsonNode patch = entry.has("path")
                     ? DeployFiles.yaml(directory.resolve(entry.path("path").asString()))
                     : DeployFiles.parseYaml(entry.path("patch").asString());
             String kind = entry.at("/target/kind").asString(patch.path("kind").asString());
-            String name = entry.at("/target/name").asString(patch.at("/metadata/name").asString());
+            String name =
+                    entry.at("/target/name").asString(patch.at("/metadata/name").asString());
             List<JsonNode> targets = resources.stream()
                     .filter(resource -> resource.path("kind").asString().matches(kind)
                             && resource.at("/metadata/name").asString().matches(name))

@@ -161,7 +161,9 @@ class KubernetesManifestsTests {
         Map<String, String> name = Map.of("app.kubernetes.io/name", "barrel-p2p");
 
         assertThat(policy.getPodSelector().getMatchLabels()).isEqualTo(name);
-        assertThat(Stream.of(policy.getIngress().get(0).getFrom(), policy.getEgress().get(0).getTo()))
+        assertThat(Stream.of(
+                        policy.getIngress().get(0).getFrom(),
+                        policy.getEgress().get(0).getTo()))
                 .allSatisfy(peers -> assertThat(peers)
                         .extracting(peer -> peer.getPodSelector().getMatchLabels())
                         .containsExactly(name, Map.of("barrel-p2p.example.org/member", "true")));

@@ -31,7 +31,10 @@ class KubernetesWorkloadsTests {
         assertThat(database.pod().getVolumes()).allMatch(volume -> volume.getEmptyDir() != null);
         assertThat(database.environment("10.0.0.7"))
                 .containsOnlyKeys(
-                        "BARREL_P2P_JDBC_ENABLED", "BARREL_P2P_LISTENPORT", "BARREL_P2P_CLUSTERNAME", "BARREL_P2P_DATADIR")
+                        "BARREL_P2P_JDBC_ENABLED",
+                        "BARREL_P2P_LISTENPORT",
+                        "BARREL_P2P_CLUSTERNAME",
+                        "BARREL_P2P_DATADIR")
                 .containsEntry(
                         "BARREL_P2P_LISTENPORT",
                         database.port("p2p").getContainerPort().toString());
@@ -73,8 +76,10 @@ class KubernetesWorkloadsTests {
 
         assertThat(init.getCommand())
                 .last(STRING)
-                .endsWith("chmod -R go= " + Dockerfile.read().image().environment().get("BARREL_P2P_DATADIR"));
-        assertThat(init.getVolumeMounts()).containsExactly(set.container().getVolumeMounts().get(0));
+                .endsWith("chmod -R go= "
+                        + Dockerfile.read().image().environment().get("BARREL_P2P_DATADIR"));
+        assertThat(init.getVolumeMounts())
+                .containsExactly(set.container().getVolumeMounts().get(0));
         assertThat(init.getSecurityContext()).isEqualTo(set.container().getSecurityContext());
     }
 

@@ -118,7 +118,8 @@ public final class NodeEngine
                 this::feed,
                 context.shared.memory.changes().max());
         this.durability = context.durability(store, this::wallMillis, this::feed);
-        this.sync = new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this), this::isCutOff);
+        this.sync =
+                new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this), this::isCutOff);
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,

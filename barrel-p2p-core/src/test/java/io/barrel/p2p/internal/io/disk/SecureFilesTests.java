@@ -128,7 +128,8 @@ class SecureFilesTests {
         files.write(file, new byte[32]);
         setMode(file, "rw-rw----");
 
-        assertThat(catchThrowableOfType(NodeStartException.class, () -> files.readSecret(file, 32)).remedy())
+        assertThat(catchThrowableOfType(NodeStartException.class, () -> files.readSecret(file, 32))
+                        .remedy())
                 .contains("init container", "chmod -R go=", "OnRootMismatch");
     }
 

@@ -45,8 +45,10 @@ class TreeShaperTests {
 
     @Test
     void emptyGraftOverAnEagerEdgeMakesOneLazyEdgeEagerAndGoesNoFurther() {
-        assertThat(machine.receive("parent", EMPTY_GRAFT).receivers(Graft.class)).containsExactly("x");
-        assertThat(machine.receive("parent", EMPTY_GRAFT).receivers(Graft.class)).containsExactly("y");
+        assertThat(machine.receive("parent", EMPTY_GRAFT).receivers(Graft.class))
+                .containsExactly("x");
+        assertThat(machine.receive("parent", EMPTY_GRAFT).receivers(Graft.class))
+                .containsExactly("y");
         assertThat(machine.receive("parent", EMPTY_GRAFT).sent()).isEmpty();
     }
 
@@ -79,7 +81,8 @@ class TreeShaperTests {
 
         assertThat(machine.receivers(Push.class)).containsExactly("child");
         assertThat(machine.receive("child", farewell).sent()).isEmpty();
-        assertThat(machine.receive("x", ihave(new GossipMessage.Announcement(farewell.id(), 0))).sent())
+        assertThat(machine.receive("x", ihave(new GossipMessage.Announcement(farewell.id(), 0)))
+                        .sent())
                 .isEmpty();
     }
 

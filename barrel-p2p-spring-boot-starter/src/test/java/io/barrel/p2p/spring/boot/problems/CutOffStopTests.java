@@ -106,7 +106,8 @@ class CutOffStopTests {
     void loneNodeOnALaptopStopsQuietly(String seeds) {
         Instance laptop = cluster.add("laptop");
 
-        writeAndStop(laptop.start(SEEDS + seeds.replace("HOST", laptop.host.address().host())));
+        writeAndStop(
+                laptop.start(SEEDS + seeds.replace("HOST", laptop.host.address().host())));
 
         assertThat(warnings()).isEmpty();
     }

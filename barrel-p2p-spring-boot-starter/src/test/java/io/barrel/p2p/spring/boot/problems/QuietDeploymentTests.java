@@ -33,7 +33,9 @@ class QuietDeploymentTests {
             Orchestrator pods = new Orchestrator(cluster, false, false);
             pods.scaleTo(2);
             pods.serve(Duration.ofMinutes(1));
-            cluster.after(Duration.ofMillis(2), () -> await().pollDelay(Duration.ofSeconds(2)).until(() -> true));
+            cluster.after(
+                    Duration.ofMillis(2),
+                    () -> await().pollDelay(Duration.ofSeconds(2)).until(() -> true));
 
             pods.scaleTo(1);
 
