@@ -14,7 +14,7 @@ resources:
   - disruptionbudget.yaml
   - networkpolicy.yaml
 
-# The first makes blocked UDP stall a rollout. The second lets a pod start on a restored volume.
+# The first makes blocked UDP stall a rollout; ../kubernetes-deployment adds it itself. The second lets a pod start on a restored volume.
 components:
   # - ../kubernetes-components/wait-for-peers
   # - ../kubernetes-components/restored-volume

@@ -5,3 +5,16 @@ kind: Component
 
 patches:
   - path: permissions.yaml
+
+# The init container runs the application's image. If that has no shell, remove this list, and name another image in permissions.yaml.
+replacements:
+  - source:
+      kind: StatefulSet
+      name: barrel-p2p
+      fieldPath: spec.template.spec.containers.[name=node].image
+    targets:
+      - select:
+          kind: StatefulSet
+          name: barrel-p2p
+        fieldPaths:
+          - spec.template.spec.initContainers.[name=permissions].image

@@ -7,9 +7,9 @@ spec:
     spec:
       initContainers:
         - name: permissions
-          # Any image with a shell will do.
           image: barrel-p2p-sample
-          # The data directory, which a new volume lacks. If the volume's root changed too, Kubernetes would apply fsGroup again.
+          # The path is barrel.p2p.data-dir, which a new volume lacks.
+          # If the volume's root changed too, Kubernetes would apply fsGroup again.
           command: [ sh, -c, "test ! -d /srv/data/node || chmod -R go= /srv/data/node" ]
           resources:
             requests:

@@ -65,7 +65,7 @@ edit() { sed -i "$@" "$MANIFESTS/${WORKLOAD%/*}.yaml" $(find deploy -name health
 add_component() { sed -i "s|# \(- .*/$1\)$|\1|" "$MANIFESTS/kustomization.yaml"; }
 replicas() { edit "s/replicas: .*/replicas: $1/"; }
 set_variable() { unset_variable "$1"; edit "s|^          env:\$|&\n            - name: $1\n              value: \"$2\"|"; }
-unset_variable() { edit -zE "s/ +- name: $1\n( {14}[^\n]*\n)+//"; }
+unset_variable() { edit -zE "s/ +- name: $1\n( {14}[^\n]*\n)+//; s/- op: add\n[^\n]*\n  value: \{ name: $1,[^\n]*\n//"; }
 image_tag() { sed -i "s/newTag: .*/newTag: $1/" "$MANIFESTS/kustomization.yaml"; }
 new_cookie() { echo "BARREL_P2P_COOKIE=$(head -c 32 /dev/urandom | base64)" > cookie.env; }
 

@@ -4,13 +4,13 @@
 
 reports_it() { http "$(pods .status.podIP)" /actuator/p2p/problems | grep ready_name_wrong; }
 
-edit 's/barrel-p2p-ready$/barrel-p2p-raedy/'
+edit 's/barrel-p2p-ready }/barrel-p2p-raedy }/'
 first_rollout 1
 await 300 reports_it || fail "the pod reports no problem"
 
 situation "the correction of a misspelled name"
 repair
-edit 's/barrel-p2p-raedy$/barrel-p2p-ready/'
+edit 's/barrel-p2p-raedy }/barrel-p2p-ready }/'
 apply
 await_rollout 1
 ! await 150 reports_it || fail "the problem remains"

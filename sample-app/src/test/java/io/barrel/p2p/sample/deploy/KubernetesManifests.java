@@ -90,11 +90,20 @@ final class KubernetesManifests {
             assertThat(targets).as("the targets of %s", entry).isNotEmpty();
             if (patch.has("$patch")) {
                 resources.removeAll(targets);
+            } else if (patch.isArray()) {
+                targets.forEach(target -> patch.forEach(operation -> append(target, operation)));
             } else {
                 targets.forEach(target -> merge(target.path("spec"), patch.path("spec")));
             }
         }
         return resources;
+    }
+
+    /** The only operation of JSON Patch that the manifests use. */
+    private static void append(JsonNode target, JsonNode operation) {
+        String path = operation.path("path").asString();
+        assertThat(operation.path("op").asString() + " " + path).matches("add .*/-");
+        ((ArrayNode) target.at(path.replace("/-", ""))).add(operation.path("value").deepCopy());
     }
 
     /** A strategic merge, for lists whose elements are identified by their names. */

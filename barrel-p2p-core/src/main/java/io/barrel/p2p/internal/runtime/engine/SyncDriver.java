@@ -30,7 +30,6 @@ import io.barrel.p2p.internal.state.reminder.ReminderCommand;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,7 +63,6 @@ final class SyncDriver implements StorageEffects {
 
     private final Supplier<DurableStates> durableStates;
     private final BooleanSupplier cutOff;
-    private final Path directory;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
     private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
@@ -94,9 +92,8 @@ final class SyncDriver implements StorageEffects {
         this.durability = durability;
         this.machine = machine;
         this.cutOff = cutOff;
-        this.directory = context.data.path();
         this.durableStates = durableStates;
-        this.log = new SyncLog(self, loop, context.problems, durableStates);
+        this.log = new SyncLog(self, context.data.path(), loop, context.problems, durableStates);
     }
 
     /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitSynchronized}. Any thread. */
@@ -189,7 +186,7 @@ final class SyncDriver implements StorageEffects {
         switch (durability.drained(result.recipient() != null)) {
             case NOT_NEEDED -> {
                 if (result.outcome() == Outcome.NOBODY_STAYS && tookWrites && cutOff.getAsBoolean()) {
-                    log.onStoppingCutOff(directory);
+                    log.onStoppingCutOff();
                 } else {
                     log.onHandedOver(result);
                 }

@@ -26,6 +26,7 @@ final class SyncLog {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.SyncLog");
 
     private final NodeId self;
+    private final Path directory;
     private final Loop loop;
     private final Problems problems;
     private final Supplier<DurableStates> durableStates;
@@ -34,8 +35,9 @@ final class SyncLog {
     /** Whether reaching the synchronized state is still to be logged. */
     private boolean syncPending = true;
 
-    SyncLog(NodeId self, Loop loop, Problems problems, Supplier<DurableStates> durableStates) {
+    SyncLog(NodeId self, Path directory, Loop loop, Problems problems, Supplier<DurableStates> durableStates) {
         this.self = self;
+        this.directory = directory;
         this.loop = loop;
         this.problems = problems;
         this.durableStates = durableStates;
@@ -153,16 +155,8 @@ final class SyncLog {
     }
 
     /** The node has accepted writes, has no database, and has reached none of its seed nodes since its start. */
-    void onStoppingCutOff(Path directory) {
-        line(Level.WARN)
-                .addKeyValue("directory", directory)
-                .log(
-                        "Stopping without a hand-over, because this node has reached none of its seed nodes since its"
-                                + " start. It has the only copy of the writes that it has accepted (it has {}): keep its"
-                                + " data directory {}, and start a node with it when UDP passes, or import its store on a"
-                                + " member (docs/how-to/backup.md)",
-                        durableStates.get().counts(),
-                        directory);
+    void onStoppingCutOff() {
+        failed("this node has reached none of its seed nodes since its start", durableStates.get().counts());
     }
 
     /**
@@ -216,10 +210,11 @@ final class SyncLog {
         line(Level.WARN)
                 .log(
                         "Stopping without a hand-over, because {}. This node may have the only copy of some entries"
-                                + " (it has {}): keep its data directory, and start a node with it"
+                                + " (it has {}): keep its data directory {}, and start a node with it"
                                 + " or import its store on a member (docs/how-to/backup.md)",
                         reason,
-                        counts);
+                        counts,
+                        directory);
     }
 
     private LoggingEventBuilder line(Level level) {

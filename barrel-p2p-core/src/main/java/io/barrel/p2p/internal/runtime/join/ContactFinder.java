@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ public final class ContactFinder {
     private static final int MAX_SKIPPED_ADDRESSES = 64;
     private static final int MAX_REACHED_ADDRESSES = 1_024;
 
-    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|::1");
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.ContactFinder");
 
@@ -196,9 +197,14 @@ public final class ContactFinder {
                 || isAmong(ownAddresses, contact);
     }
 
+    /** A generated name ends with the name of its host, which outlasts a change of that host's address. */
     private boolean isLocal(Contact contact) {
+        Peer local = self.get();
         String host = contact.address().host();
-        return LOOPBACK_HOSTS.contains(host) || host.equals(self.get().address().host());
+        NodeId node = contact.node();
+        return LOOPBACK.matcher(host).matches()
+                || host.equals(local.address().host())
+                || (node != null && node.host().equals(local.node().host()));
     }
 
     private boolean isAmong(Map<PeerAddress, Long> skippedUntil, Contact contact) {

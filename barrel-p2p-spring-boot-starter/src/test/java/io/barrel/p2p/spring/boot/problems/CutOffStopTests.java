@@ -2,8 +2,13 @@ package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -102,12 +107,23 @@ class CutOffStopTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "HOST:9100", "HOST:9100,HOST:9101,localhost:9102", "killed@HOST:9101"})
+    @ValueSource(strings = {"", "HOST:9100", "HOST:9100,HOST:9101,localhost:9102,127.0.0.2:9100", "killed@HOST:9101"})
     void loneNodeOnALaptopStopsQuietly(String seeds) {
         Instance laptop = cluster.add("laptop");
 
         writeAndStop(
                 laptop.start(SEEDS + seeds.replace("HOST", laptop.host.address().host())));
+
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void endpointFileOfAKilledNodeFromAFormerAddressOfThisHostIsNoSeedNode() throws IOException {
+        Instance laptop = cluster.add("laptop");
+        new FileDiscovery(laptop.dataDir.resolve("discovery"))
+                .announce(new Peer(NodeId.of("killed@test"), new PeerAddress("10.9.9.9", 9_101)));
+
+        writeAndStop(laptop.start("barrel.p2p.discovery.backends=file"));
 
         assertThat(warnings()).isEmpty();
     }
