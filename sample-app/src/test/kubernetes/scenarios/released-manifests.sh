@@ -19,4 +19,4 @@ apply
 await_rollout 2
 [ $CHOICE != volumes ] || [ "$(identities)" = "$before" ] || fail "a node has another name or key than" $before
 nothing_is_lost
-! grep -E "node_isolated|not_joined" "$LOGS"/barrel-p2p-*.log || fail "a pod was cut off"
+! nft list table bridge policies | grep drop || fail "the network policy separates an old pod from a new one"

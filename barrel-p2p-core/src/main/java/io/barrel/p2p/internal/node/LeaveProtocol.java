@@ -178,7 +178,7 @@ final class LeaveProtocol {
 
     private void removeRecipient(NodeId peer) {
         if (recipients.remove(peer)) {
-            gossip.onNeighbourDown(peer);
+            gossip.removePeer(peer);
         }
     }
 

@@ -114,7 +114,7 @@ final class LinkEventDispatcher {
         if (reason != DownReason.SHUTDOWN) {
             // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
             // ends.
-            context.steps.add(() -> gossip.onNeighbourDown(down.node()));
+            context.steps.add(() -> gossip.onNeighbourDown(down.node(), context.now));
         }
         roster.enqueue(replica -> replica.onNeighbourDown(down.node(), reason, cause != null && cause.portClosed()));
         states.enqueue(new ReplicaInput.NeighbourDown(down.node()), context.now);

@@ -79,7 +79,7 @@ public final class Plumtree {
     private boolean sweeping;
     private long leftAt = Long.MIN_VALUE;
     private boolean left;
-    private long digestAfterLeave;
+    private boolean leftMesh;
 
     /**
      * A machine without neighbours.
@@ -124,8 +124,7 @@ public final class Plumtree {
     public void onLeaving(long now) {
         leftAt = now;
         left = true;
-        // A tree that is pruned around this node would fall apart without it. A mesh has no tree yet, and would flood.
-        digestAfterLeave = mesh.digestToPublish() == 0 ? Push.KEEP_TREE : 0;
+        leftMesh = mesh.digestToPublish() != 0;
         tree.makeAllEager();
         forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
         deferred.drainTo((peer, announcement) -> {
@@ -151,9 +150,20 @@ public final class Plumtree {
     }
 
     /** A peer left the active view. */
-    public void onNeighbourDown(NodeId peer) {
+    public void onNeighbourDown(NodeId peer, long now) {
+        // The broadcasts of a mesh need no tree, and would never prune the added edges.
+        boolean inMesh = !memberSince.isEmpty() && tree.peers().containsAll(memberSince.keySet());
+        boolean wasEager = tree.isEager(peer);
+        removePeer(peer);
+        if (wasEager && !left && !inMesh) {
+            shaper.reconnect(now);
+        }
+    }
+
+    /** Stops forwarding to a peer, and repairs nothing. */
+    public void removePeer(NodeId peer) {
         mesh.invalidate();
-        shaper.onNeighbourDown(peer, !left);
+        shaper.removePeer(peer);
         announcements.removePeer(peer);
         missing.removePeer(peer);
         deferred.removePeer(peer);
@@ -191,7 +201,7 @@ public final class Plumtree {
         } else if (message instanceof IHave have) {
             onAnnounced(from, have.announcements(), now);
         } else if (message instanceof Graft graft && graft.ids().isEmpty()) {
-            shaper.onEmptyGraft(from);
+            shaper.onEmptyGraft(from, now);
         } else if (message instanceof Graft graft) {
             onGraft(from, graft.ids(), now);
         } else if (message instanceof Prune) {
@@ -203,14 +213,14 @@ public final class Plumtree {
 
     /** This node publishes a broadcast. The payload belongs to the machine from now on. */
     public void publish(String topic, ByteBuffer payload, Map<String, String> context, long now) {
-        long digest = left ? digestAfterLeave : mesh.digestToPublish();
-        if (!mesh.isCoveredBy(digest) && !tree.hasEager()) {
+        long digest = left ? 0 : mesh.digestToPublish();
+        if (digest == 0 && !tree.hasEager()) {
             // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
             // half a second later.
             tree.makeAllEager();
         }
         MessageId id = new MessageId(random.nextLong(), random.nextLong());
-        Push push = new Push(id, topic, self, 0, payload, context, digest);
+        Push push = outgoing(new Push(id, topic, self, 0, payload, context, digest));
         shaper.mayPrune(push, now);
         deliverAndForward(push, null, now);
         if (left && !push.topic().startsWith(Gossip.RESERVED_PREFIX)) {
@@ -234,7 +244,15 @@ public final class Plumtree {
         shaper.onFirstCopy(from, push, now);
         // Bounded, because neighbours would refuse a broadcast with a greater round, even if another node made it up.
         int round = Math.min(push.round() + 1, GossipCodec.MAX_ROUND);
-        deliverAndForward(push.after(round), from, now);
+        deliverAndForward(outgoing(push.after(round)), from, now);
+    }
+
+    /**
+     * A tree that is pruned around a node that leaves would be divided without it. A mesh must be pruned all the same,
+     * or each such broadcast would take all its edges.
+     */
+    private Push outgoing(Push push) {
+        return left && !leftMesh ? push.keepingTree() : push;
     }
 
     /** A peer sent what this node published before it restarted: it is not requested, delivered or forwarded. */

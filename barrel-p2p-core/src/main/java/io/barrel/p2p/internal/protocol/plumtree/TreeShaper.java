@@ -28,8 +28,8 @@ final class TreeShaper {
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final PruneArbiter arbiter = new PruneArbiter();
 
-    /** When the broadcasts of the arbiter's present origin have pruned the edge to a neighbour. */
-    private final Map<NodeId, Long> prunedAt = new HashMap<>();
+    /** When this node has last pruned or grafted the edge to a neighbour. */
+    private final Map<NodeId, Long> changedAt = new HashMap<>();
 
     private long linkedAt = Long.MIN_VALUE;
 
@@ -65,18 +65,26 @@ final class TreeShaper {
         boolean sameOrigin = arbiter.isHeldBy(push.origin());
         boolean may = arbiter.mayPrune(push.origin(), now);
         if (may && !sameOrigin) {
-            tree.lazy().stream()
-                    .filter(peer -> prunedAt.getOrDefault(peer, Long.MIN_VALUE) > now - IN_FLIGHT_MILLIS)
-                    .forEach(this::graft);
-            prunedAt.clear();
+            tree.lazy().stream().filter(peer -> hasJustChanged(peer, now)).forEach(peer -> graft(peer, now));
         }
         return may;
     }
 
+    private boolean hasJustChanged(NodeId peer, long now) {
+        return changedAt.getOrDefault(peer, Long.MIN_VALUE) > now - IN_FLIGHT_MILLIS;
+    }
+
     void onDuplicate(NodeId from, Push push, long now) {
-        if (mayPrune(push, now) && tree.contains(from)) {
+        if (mayPrune(push, now) && tree.contains(from) && !cameOutsideTree(push.id())) {
             prune(from, now);
         }
+    }
+
+    /** Whether the first copy took a path that later broadcasts will not have, so that a duplicate shows no cycle. */
+    private boolean cameOutsideTree(MessageId id) {
+        MessageCache.CachedPush first = cache.get(id);
+        NodeId parent = first == null ? null : first.from();
+        return first != null && parent != null && (first.push().mesh() != 0 || !tree.contains(parent));
     }
 
     /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
@@ -115,7 +123,7 @@ final class TreeShaper {
 
     /** Replaces an eager edge. No other broadcast may be missing, because the longer path might be bringing it. */
     private void swap(NodeId longer, NodeId shorter, long now) {
-        graft(shorter);
+        graft(shorter, now);
         if (tree.isEager(longer)) {
             prune(longer, now);
         }
@@ -126,38 +134,41 @@ final class TreeShaper {
         linkedAt = now;
     }
 
-    /**
-     * Removes a neighbour. If its edge was eager, the tree may be divided, so each other neighbour gets an empty GRAFT.
-     * Each of those makes one more edge eager, and hardly ever do all of them stay within one part.
-     */
-    void onNeighbourDown(NodeId peer, boolean repair) {
-        boolean wasEager = tree.isEager(peer);
+    void removePeer(NodeId peer) {
         tree.remove(peer);
-        prunedAt.remove(peer);
-        if (wasEager && repair) {
-            List.copyOf(tree.peers()).forEach(this::graft);
-        }
+        changedAt.remove(peer);
     }
 
-    /** Over an edge that is eager already, an empty GRAFT asks for one of this node's lazy edges. */
-    void onEmptyGraft(NodeId from) {
-        if (tree.isEager(from)) {
-            tree.lazy().stream().findFirst().ifPresent(this::graft);
-        } else if (tree.isLazy(from)) {
+    /**
+     * The tree may be divided at this node, so each neighbour gets an empty GRAFT. Each of those makes one more edge
+     * eager, and hardly ever do all of them stay within one part.
+     */
+    void reconnect(long now) {
+        List.copyOf(tree.peers()).forEach(peer -> graft(peer, now));
+    }
+
+    /** Over an edge that is eager already, an empty GRAFT asks for a lazy edge, unless it has crossed this node's own. */
+    void onEmptyGraft(NodeId from, long now) {
+        if (tree.isLazy(from)) {
             tree.makeEager(from);
             pushQueued.accept(from);
+        } else if (tree.isEager(from) && !hasJustChanged(from, now)) {
+            tree.lazy().stream().findFirst().ifPresent(peer -> graft(peer, now));
         }
     }
 
-    private void graft(NodeId peer) {
-        tree.makeEager(peer);
+    private void graft(NodeId peer, long now) {
+        if (tree.isLazy(peer)) {
+            tree.makeEager(peer);
+            changedAt.put(peer, now);
+        }
         effects.send(peer, new Graft(List.of()));
         pushQueued.accept(peer);
     }
 
     private void prune(NodeId peer, long now) {
         tree.makeLazy(peer);
-        prunedAt.put(peer, now);
+        changedAt.put(peer, now);
         effects.send(peer, new Prune());
     }
 }

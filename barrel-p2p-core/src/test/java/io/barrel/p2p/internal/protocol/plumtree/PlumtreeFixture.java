@@ -99,7 +99,7 @@ public final class PlumtreeFixture {
     }
 
     PlumtreeFixture down(String peer) {
-        return handle(tree -> tree.onNeighbourDown(node(peer)));
+        return handle(tree -> tree.onNeighbourDown(node(peer), now));
     }
 
     PlumtreeFixture receive(String from, GossipMessage message) {

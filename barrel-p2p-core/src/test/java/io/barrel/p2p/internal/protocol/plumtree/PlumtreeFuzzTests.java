@@ -45,7 +45,7 @@ class PlumtreeFuzzTests {
                 }
                 case 1 -> {
                     neighbours.remove(peer);
-                    machine.handle(tree -> tree.onNeighbourDown(peer));
+                    machine.handle(tree -> tree.onNeighbourDown(peer, machine.now));
                 }
                 case 2 -> machine.handle(tree -> tree.onLinkReplaced(peer, machine.now));
                 case 3 -> machine.publish("mine " + published++);

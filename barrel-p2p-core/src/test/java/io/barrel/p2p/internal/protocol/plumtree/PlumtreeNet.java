@@ -150,7 +150,7 @@ final class PlumtreeNet {
         edge.lose();
         for (Link link : List.of(edge.there, edge.back)) {
             link.from.out.remove(link.to.id);
-            link.to.plumtree.onNeighbourDown(link.from.id);
+            link.to.plumtree.onNeighbourDown(link.from.id, now);
         }
     }
 

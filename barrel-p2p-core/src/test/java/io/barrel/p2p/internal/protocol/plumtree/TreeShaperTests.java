@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What keeps the tree connected while its edges change. */
@@ -50,6 +51,39 @@ class TreeShaperTests {
         assertThat(machine.receive("parent", EMPTY_GRAFT).receivers(Graft.class))
                 .containsExactly("y");
         assertThat(machine.receive("parent", EMPTY_GRAFT).sent()).isEmpty();
+    }
+
+    @Test
+    void emptyGraftThatCrossesThisNodesOwnAsksForNothing() {
+        machine.receive("parent", EMPTY_GRAFT);
+
+        assertThat(machine.receive("x", EMPTY_GRAFT).sent()).isEmpty();
+        assertThat(machine.advance(TreeShaper.IN_FLIGHT_MILLIS).receive("x", EMPTY_GRAFT).receivers(Graft.class))
+                .containsExactly("y");
+    }
+
+    @Test
+    void nodeOfAFullMeshRepairsNoTree() {
+        machine.handle(tree -> Stream.of("child", "x", "y").forEach(name -> tree.onMemberUp(node(name), 0)));
+
+        assertThat(machine.down("parent").sent()).isEmpty();
+    }
+
+    @Test
+    void duplicatePrunesNothingIfTheFirstCopyCameOverAnEdgeThatIsGone() {
+        machine.receive("parent", push(1, 1)).down("parent");
+
+        assertThat(machine.receive("x", push(1, 3)).sent()).isEmpty();
+    }
+
+    @Test
+    void broadcastThatANodeForwardsWhileItLeavesPrunesNothing() {
+        PlumtreeFixture leaving = PlumtreeFixture.with("a", "b");
+        leaving.handle(tree -> tree.onLeaving(leaving.now)).receive("a", push(1, 1));
+
+        machine.receive("x", leaving.sent("b", Push.class).get(0));
+
+        assertThat(machine.receive("parent", push(1, 3)).sent()).isEmpty();
     }
 
     @Test
