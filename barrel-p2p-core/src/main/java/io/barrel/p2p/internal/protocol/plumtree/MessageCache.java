@@ -59,11 +59,6 @@ final class MessageCache {
             return from;
         }
 
-        /** When it arrived, or was published here. */
-        long since() {
-            return since;
-        }
-
         /**
          * Whether the peer may be sent the broadcast once more; if so, it is counted. Otherwise it could ask for the
          * same one forever.

@@ -221,7 +221,7 @@ public final class Plumtree {
         }
         MessageId id = new MessageId(random.nextLong(), random.nextLong());
         Push push = outgoing(new Push(id, topic, self, 0, payload, context, digest));
-        shaper.mayPrune(push, now);
+        shaper.onNewBroadcast(push, now);
         deliverAndForward(push, null, now);
         if (left && !push.topic().startsWith(Gossip.RESERVED_PREFIX)) {
             forward(List.of(push));
@@ -390,7 +390,7 @@ public final class Plumtree {
     }
 
     private void reannounce(NodeId peer, long now) {
-        shaper.onLinked(now);
+        shaper.onLinked();
         cache.newest(GossipMessage.MAX_IDS, now - REANNOUNCE_MILLIS, owedSince(peer)).stream()
                 .filter(outdated.negate())
                 .forEach(push -> announcements.add(peer, new Announcement(push.id(), push.round())));

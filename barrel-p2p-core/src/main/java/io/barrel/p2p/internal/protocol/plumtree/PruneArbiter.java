@@ -6,47 +6,73 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose broadcasts may prune edges. Where eager edges form a cycle, a node gets a duplicate, and one edge is
- * pruned. Concurrent broadcasts of different nodes could prune two edges of the cycle, and partition the tree.
+ * Decides which broadcasts may prune edges. Where eager edges form a cycle, a node gets a duplicate, and one edge is
+ * pruned. Two concurrent broadcasts could prune two edges of the cycle, and partition the tree. So all nodes choose the
+ * same one: that of the origin with the least name, and among its concurrent broadcasts that with the least id.
  */
 final class PruneArbiter {
 
     /** For how long after a broadcast of one node those of greater names prune no edges, in milliseconds. */
     static final long EXCLUSIVE_MILLIS = 2_000;
 
-    /** Origins that publish in a random order need about the logarithm of their number. */
-    private static final int MAX_RECENT = 64;
+    /** Broadcasts that arrive within so many milliseconds of each other count as concurrent. */
+    static final long CONCURRENT_MILLIS = 100;
 
-    /** The recent origins that no lesser one has followed, so in the order of both their names and their times. */
-    private final Deque<Recent> recent = new ArrayDeque<>();
+    /** Values in a random order need about the logarithm of their number, and the chosen ones cover some seconds. */
+    private static final int MAX_REMEMBERED = 64;
 
-    private @Nullable NodeId holder;
+    private final Deque<Recent<NodeId>> origins = new ArrayDeque<>();
+    private final Deque<Recent<MessageId>> ids = new ArrayDeque<>();
+    private final Deque<MessageId> chosen = new ArrayDeque<>();
+    private @Nullable NodeId chosenOrigin;
+    private long chosenAt = Long.MIN_VALUE;
 
-    private record Recent(NodeId origin, long until) {}
+    private record Recent<T>(T value, long until) {}
 
-    /**
-     * Records a broadcast, and returns whether it may prune edges: among concurrent publishers, only the one with the
-     * smallest name may, on all nodes.
-     */
-    boolean mayPrune(NodeId origin, long now) {
-        while (!recent.isEmpty() && recent.getFirst().until() <= now) {
-            recent.removeFirst();
+    /** Considers a new broadcast, and returns whether it takes the place of a concurrent one that was chosen. */
+    boolean consider(NodeId origin, MessageId id, long now) {
+        if (!isLeast(origins, new Recent<>(origin, now + EXCLUSIVE_MILLIS), now)) {
+            return false;
         }
-        while (!recent.isEmpty() && recent.getLast().origin().compareTo(origin) >= 0) {
-            recent.removeLast();
+        if (!origin.equals(chosenOrigin)) {
+            chosenOrigin = origin;
+            ids.clear();
         }
-        boolean may = recent.isEmpty();
-        if (recent.size() < MAX_RECENT) {
-            recent.add(new Recent(origin, now + EXCLUSIVE_MILLIS));
+        if (!isLeast(ids, new Recent<>(id, now + CONCURRENT_MILLIS), now)) {
+            return false;
         }
-        if (may) {
-            holder = origin;
+        boolean displaces = chosenAt > now - CONCURRENT_MILLIS;
+        if (displaces) {
+            chosen.pollLast();
+        } else if (chosen.size() == MAX_REMEMBERED) {
+            chosen.removeFirst();
         }
-        return may;
+        chosen.add(id);
+        chosenAt = now;
+        return displaces;
     }
 
-    /** Whether the last broadcast that was allowed to prune was of that origin. */
-    boolean isHeldBy(NodeId origin) {
-        return origin.equals(holder);
+    /** Adds a value to a sliding window, which keeps those that no lesser one has followed. */
+    private static <T extends Comparable<T>> boolean isLeast(Deque<Recent<T>> window, Recent<T> added, long now) {
+        while (!window.isEmpty() && window.getFirst().until() <= now) {
+            window.removeFirst();
+        }
+        while (!window.isEmpty() && window.getLast().value().compareTo(added.value()) >= 0) {
+            window.removeLast();
+        }
+        boolean least = window.isEmpty();
+        if (window.size() < MAX_REMEMBERED) {
+            window.add(added);
+        }
+        return least;
+    }
+
+    boolean mayPrune(MessageId id) {
+        return chosen.contains(id);
+    }
+
+    /** None of the broadcasts so far prunes any more. */
+    void revoke() {
+        chosen.clear();
     }
 }

@@ -17,9 +17,6 @@ import java.util.function.Consumer;
  */
 final class TreeShaper {
 
-    /** For so many milliseconds, a broadcast that has pruned an edge here may still be pruning others elsewhere. */
-    static final long IN_FLIGHT_MILLIS = 100;
-
     private final PushPeers tree;
     private final MessageCache cache;
     private final MissingMessages missing;
@@ -30,8 +27,6 @@ final class TreeShaper {
 
     /** When this node has last pruned or grafted the edge to a neighbour. */
     private final Map<NodeId, Long> changedAt = new HashMap<>();
-
-    private long linkedAt = Long.MIN_VALUE;
 
     /**
      * Changes the edges of that tree.
@@ -54,47 +49,32 @@ final class TreeShaper {
         this.effects = effects;
     }
 
-    /**
-     * Records a broadcast, and returns whether it may prune edges. If it takes that right from another origin, the
-     * latest prunes are undone, because the two broadcasts may cut one cycle at two edges.
-     */
-    boolean mayPrune(Push push, long now) {
-        if (push.mesh() != 0) {
-            return false;
-        }
-        boolean sameOrigin = arbiter.isHeldBy(push.origin());
-        boolean may = arbiter.mayPrune(push.origin(), now);
-        if (may && !sameOrigin) {
+    /** If a new broadcast takes the right to prune from a concurrent one, the prunes of that one are undone. */
+    void onNewBroadcast(Push push, long now) {
+        if (push.mesh() == 0 && arbiter.consider(push.origin(), push.id(), now)) {
             tree.lazy().stream().filter(peer -> hasJustChanged(peer, now)).forEach(peer -> graft(peer, now));
         }
-        return may;
     }
 
     private boolean hasJustChanged(NodeId peer, long now) {
-        return changedAt.getOrDefault(peer, Long.MIN_VALUE) > now - IN_FLIGHT_MILLIS;
+        return changedAt.getOrDefault(peer, Long.MIN_VALUE) > now - PruneArbiter.CONCURRENT_MILLIS;
     }
 
     void onDuplicate(NodeId from, Push push, long now) {
-        if (mayPrune(push, now) && tree.contains(from) && !cameOutsideTree(push.id())) {
+        if (push.mesh() == 0 && tree.contains(from) && arbiter.mayPrune(push.id())) {
             prune(from, now);
         }
     }
 
-    /** Whether the first copy took a path that later broadcasts will not have, so that a duplicate shows no cycle. */
-    private boolean cameOutsideTree(MessageId id) {
-        MessageCache.CachedPush first = cache.get(id);
-        NodeId parent = first == null ? null : first.from();
-        return first != null && parent != null && (first.push().mesh() != 0 || !tree.contains(parent));
-    }
-
     /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
     void onFirstCopy(NodeId from, Push push, long now) {
-        boolean mayPrune = mayPrune(push, now);
         if (push.mesh() != 0 || !tree.contains(from)) {
             return;
         }
-        NodeId shorter =
-                mayPrune && missing.size() == 1 ? missing.shorterPath(push.id(), push.round() - threshold, tree) : null;
+        onNewBroadcast(push, now);
+        NodeId shorter = missing.size() == 1 && arbiter.mayPrune(push.id())
+                ? missing.shorterPath(push.id(), push.round() - threshold, tree)
+                : null;
         if (shorter == null) {
             tree.makeEager(from);
         } else {
@@ -111,12 +91,11 @@ final class TreeShaper {
         NodeId parent = cached == null ? null : cached.from();
         if (cached != null
                 && parent != null
-                && cached.since() >= linkedAt
                 && missing.size() == 0
                 && tree.isLazy(from)
                 && tree.isEager(parent)
                 && cached.push().round() - 1 - announcement.round() >= threshold
-                && mayPrune(cached.push(), now)) {
+                && arbiter.mayPrune(announcement.id())) {
             swap(parent, from, now);
         }
     }
@@ -130,11 +109,13 @@ final class TreeShaper {
     }
 
     /** A neighbour or its link is new. It announces earlier broadcasts, whose rounds say nothing of today's tree. */
-    void onLinked(long now) {
-        linkedAt = now;
+    void onLinked() {
+        arbiter.revoke();
     }
 
+    /** The first copy of a broadcast may have come from that peer, so its duplicates show no cycle any more. */
     void removePeer(NodeId peer) {
+        arbiter.revoke();
         tree.remove(peer);
         changedAt.remove(peer);
     }
@@ -149,7 +130,10 @@ final class TreeShaper {
 
     /** Over an edge that is eager already, an empty GRAFT asks for a lazy edge, unless it has crossed this node's own. */
     void onEmptyGraft(NodeId from, long now) {
-        if (tree.isLazy(from)) {
+        if (tree.isLazy(from) && hasJustChanged(from, now)) {
+            // This node's PRUNE may have crossed it, and would leave the edge eager at this end only.
+            graft(from, now);
+        } else if (tree.isLazy(from)) {
             tree.makeEager(from);
             pushQueued.accept(from);
         } else if (tree.isEager(from) && !hasJustChanged(from, now)) {

@@ -58,8 +58,16 @@ class TreeShaperTests {
         machine.receive("parent", EMPTY_GRAFT);
 
         assertThat(machine.receive("x", EMPTY_GRAFT).sent()).isEmpty();
-        assertThat(machine.advance(TreeShaper.IN_FLIGHT_MILLIS).receive("x", EMPTY_GRAFT).receivers(Graft.class))
+        assertThat(machine.advance(PruneArbiter.CONCURRENT_MILLIS).receive("x", EMPTY_GRAFT).receivers(Graft.class))
                 .containsExactly("y");
+    }
+
+    @Test
+    void emptyGraftThatCrossesAPruneIsAnswered() {
+        machine.receive("parent", push(1, 1)).receive("child", push(1, 3));
+
+        assertThat(machine.receive("child", EMPTY_GRAFT).sent("child", Graft.class)).containsExactly(EMPTY_GRAFT);
+        assertThat(machine.receive("child", EMPTY_GRAFT).sent()).isEmpty();
     }
 
     @Test
@@ -125,20 +133,39 @@ class TreeShaperTests {
         machine.receive("parent", of("m", 1)).receive("child", of("m", 1));
         assertThat(machine.lazy()).contains("child");
 
-        machine.advance(TreeShaper.IN_FLIGHT_MILLIS - 1).receive("parent", of("a", 2));
+        machine.advance(PruneArbiter.CONCURRENT_MILLIS - 1).receive("parent", of("a", 2));
 
         assertThat(machine.receivers(Graft.class)).containsExactly("child");
         assertThat(machine.receivers(Push.class)).containsExactly("child");
     }
 
     @Test
-    void pruneStaysAfterTheSameOriginAGreaterOneOrALateOne() {
+    void pruneStaysAfterAGreaterIdAGreaterOriginOrALateBroadcast() {
         machine.receive("parent", of("m", 1)).receive("child", of("m", 1));
 
         machine.receive("parent", of("m", 2)).receive("parent", of("z", 3));
-        machine.advance(TreeShaper.IN_FLIGHT_MILLIS).receive("parent", of("a", 4));
+        machine.advance(PruneArbiter.CONCURRENT_MILLIS).receive("parent", of("a", 4));
 
         assertThat(machine.eager()).containsExactly("parent");
+    }
+
+    @Test
+    void onlyTheLeastIdOfABurstPrunes() {
+        machine.receive("parent", of("m", 5)).receive("child", of("m", 6));
+        assertThat(machine.receive("parent", of("m", 6)).sent()).isEmpty();
+        assertThat(machine.receive("child", of("m", 5)).receivers(Prune.class)).containsExactly("child");
+
+        assertThat(machine.receive("parent", of("m", 4)).receivers(Graft.class)).containsExactly("child");
+        assertThat(machine.receive("child", of("m", 5)).sent()).isEmpty();
+    }
+
+    @Test
+    void duplicateThatLagsBehindAStreamStillPrunes() {
+        for (int number = 1; number <= 20; number++) {
+            machine.receive("parent", of("m", number)).advance(PruneArbiter.CONCURRENT_MILLIS);
+        }
+
+        assertThat(machine.receive("child", of("m", 1)).receivers(Prune.class)).containsExactly("child");
     }
 
     @Test
@@ -147,7 +174,8 @@ class TreeShaperTests {
         machine.receive("parent", of("m", 2)).advance(1).receive("parent", of("z", 3));
 
         assertThat(machine.receive("child", of("z", 3)).sent()).isEmpty();
-        assertThat(machine.receive("child", of("m", 2)).receivers(Prune.class)).containsExactly("child");
+        machine.receive("parent", of("m", 4));
+        assertThat(machine.receive("child", of("m", 4)).receivers(Prune.class)).containsExactly("child");
     }
 
     @Test
@@ -156,7 +184,7 @@ class TreeShaperTests {
         machine.receive("x", ihave(announcement(3, 0))).receive("parent", push(2, 9));
         assertThat(machine.eager()).containsExactly("parent", "child");
 
-        machine.receive("parent", push(3, 9));
+        machine.advance(PruneArbiter.CONCURRENT_MILLIS).receive("parent", push(3, 9));
 
         assertThat(machine.eager()).containsExactly("child", "x");
     }
