@@ -103,7 +103,8 @@ final class KubernetesManifests {
     private static void append(JsonNode target, JsonNode operation) {
         String path = operation.path("path").asString();
         assertThat(operation.path("op").asString() + " " + path).matches("add .*/-");
-        ((ArrayNode) target.at(path.replace("/-", ""))).add(operation.path("value").deepCopy());
+        ((ArrayNode) target.at(path.replace("/-", "")))
+                .add(operation.path("value").deepCopy());
     }
 
     /** A strategic merge, for lists whose elements are identified by their names. */

@@ -35,6 +35,10 @@ public sealed interface GossipMessage {
             return new Push(id, topic, origin, hops, payload, context, mesh);
         }
 
+        boolean isOfMesh() {
+            return mesh != 0 && mesh != KEEP_TREE;
+        }
+
         /** A copy that makes no edge eager or lazy. */
         Push keepingTree() {
             return mesh == 0 ? new Push(id, topic, origin, round, payload, context, KEEP_TREE) : this;

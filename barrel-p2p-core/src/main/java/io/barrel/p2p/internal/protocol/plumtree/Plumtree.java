@@ -333,7 +333,7 @@ public final class Plumtree {
     private void pushQueued(NodeId peer) {
         for (MessageId id : announcements.queuedFor(peer)) {
             MessageCache.CachedPush cached = cache.get(id);
-            if (cached != null && !mesh.isCoveredBy(cached.push().mesh()) && !congested.test(peer)) {
+            if (cached != null && !cached.push().isOfMesh() && !congested.test(peer)) {
                 announcements.drop(peer, id);
                 effects.send(peer, cached.push().keepingTree());
             }

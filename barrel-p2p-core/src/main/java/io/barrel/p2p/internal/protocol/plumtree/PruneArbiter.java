@@ -25,6 +25,7 @@ final class PruneArbiter {
     private final Deque<Recent<MessageId>> ids = new ArrayDeque<>();
     private final Deque<MessageId> chosen = new ArrayDeque<>();
     private @Nullable NodeId chosenOrigin;
+    private @Nullable MessageId lastChosen;
     private long chosenAt = Long.MIN_VALUE;
 
     private record Recent<T>(T value, long until) {}
@@ -43,11 +44,13 @@ final class PruneArbiter {
         }
         boolean displaces = chosenAt > now - CONCURRENT_MILLIS;
         if (displaces) {
-            chosen.pollLast();
-        } else if (chosen.size() == MAX_REMEMBERED) {
+            chosen.remove(lastChosen);
+        }
+        if (chosen.size() == MAX_REMEMBERED) {
             chosen.removeFirst();
         }
         chosen.add(id);
+        lastChosen = id;
         chosenAt = now;
         return displaces;
     }
@@ -71,8 +74,12 @@ final class PruneArbiter {
         return chosen.contains(id);
     }
 
-    /** None of the broadcasts so far prunes any more. */
-    void revoke() {
+    /** The broadcast prunes nothing here, but still keeps concurrent ones from it, because it may prune elsewhere. */
+    void revoke(MessageId id) {
+        chosen.remove(id);
+    }
+
+    void revokeAll() {
         chosen.clear();
     }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Decides which edges are eager (docs/contributing/protocol.md, sections 6.3 and 6.5). In doubt an edge is eager: a cycle costs
- * duplicates until it is pruned, whereas a divided tree delays broadcasts by the graft timeout.
+ * Decides which edges are eager (docs/contributing/protocol.md, sections 6.3 and 6.5). In doubt an edge is eager: a
+ * cycle costs duplicates until it is pruned, whereas a divided tree delays broadcasts by the graft timeout.
  */
 final class TreeShaper {
 
@@ -25,8 +25,11 @@ final class TreeShaper {
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final PruneArbiter arbiter = new PruneArbiter();
 
-    /** When this node has last pruned or grafted the edge to a neighbour. */
-    private final Map<NodeId, Long> changedAt = new HashMap<>();
+    /** When this node has sent a neighbour a PRUNE that it has not taken back. The edge may be eager here again. */
+    private final Map<NodeId, Long> prunedAt = new HashMap<>();
+
+    /** When this node has last sent a neighbour an empty GRAFT that changed the edge. */
+    private final Map<NodeId, Long> graftedAt = new HashMap<>();
 
     /**
      * Changes the edges of that tree.
@@ -51,13 +54,15 @@ final class TreeShaper {
 
     /** If a new broadcast takes the right to prune from a concurrent one, the prunes of that one are undone. */
     void onNewBroadcast(Push push, long now) {
-        if (push.mesh() == 0 && arbiter.consider(push.origin(), push.id(), now)) {
-            tree.lazy().stream().filter(peer -> hasJustChanged(peer, now)).forEach(peer -> graft(peer, now));
+        if (!push.isOfMesh() && arbiter.consider(push.origin(), push.id(), now)) {
+            List.copyOf(tree.peers()).stream()
+                    .filter(peer -> isRecent(prunedAt, peer, now))
+                    .forEach(peer -> graft(peer, now));
         }
     }
 
-    private boolean hasJustChanged(NodeId peer, long now) {
-        return changedAt.getOrDefault(peer, Long.MIN_VALUE) > now - PruneArbiter.CONCURRENT_MILLIS;
+    private static boolean isRecent(Map<NodeId, Long> times, NodeId peer, long now) {
+        return times.getOrDefault(peer, Long.MIN_VALUE) > now - PruneArbiter.CONCURRENT_MILLIS;
     }
 
     void onDuplicate(NodeId from, Push push, long now) {
@@ -68,10 +73,12 @@ final class TreeShaper {
 
     /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
     void onFirstCopy(NodeId from, Push push, long now) {
+        onNewBroadcast(push, now);
         if (push.mesh() != 0 || !tree.contains(from)) {
+            // Later broadcasts will not take this path, so the duplicates of this one show no cycle.
+            arbiter.revoke(push.id());
             return;
         }
-        onNewBroadcast(push, now);
         NodeId shorter = missing.size() == 1 && arbiter.mayPrune(push.id())
                 ? missing.shorterPath(push.id(), push.round() - threshold, tree)
                 : null;
@@ -110,14 +117,15 @@ final class TreeShaper {
 
     /** A neighbour or its link is new. It announces earlier broadcasts, whose rounds say nothing of today's tree. */
     void onLinked() {
-        arbiter.revoke();
+        arbiter.revokeAll();
     }
 
     /** The first copy of a broadcast may have come from that peer, so its duplicates show no cycle any more. */
     void removePeer(NodeId peer) {
-        arbiter.revoke();
+        arbiter.revokeAll();
         tree.remove(peer);
-        changedAt.remove(peer);
+        prunedAt.remove(peer);
+        graftedAt.remove(peer);
     }
 
     /**
@@ -128,31 +136,32 @@ final class TreeShaper {
         List.copyOf(tree.peers()).forEach(peer -> graft(peer, now));
     }
 
-    /** Over an edge that is eager already, an empty GRAFT asks for a lazy edge, unless it has crossed this node's own. */
+    /** Over an eager edge, an empty GRAFT asks for a lazy edge, unless it crossed this node's own. */
     void onEmptyGraft(NodeId from, long now) {
-        if (tree.isLazy(from) && hasJustChanged(from, now)) {
+        if (isRecent(prunedAt, from, now)) {
             // This node's PRUNE may have crossed it, and would leave the edge eager at this end only.
             graft(from, now);
         } else if (tree.isLazy(from)) {
             tree.makeEager(from);
             pushQueued.accept(from);
-        } else if (tree.isEager(from) && !hasJustChanged(from, now)) {
+        } else if (tree.isEager(from) && !isRecent(graftedAt, from, now)) {
             tree.lazy().stream().findFirst().ifPresent(peer -> graft(peer, now));
         }
     }
 
     private void graft(NodeId peer, long now) {
-        if (tree.isLazy(peer)) {
-            tree.makeEager(peer);
-            changedAt.put(peer, now);
+        if (tree.isLazy(peer) || isRecent(prunedAt, peer, now)) {
+            graftedAt.put(peer, now);
         }
+        prunedAt.remove(peer);
+        tree.makeEager(peer);
         effects.send(peer, new Graft(List.of()));
         pushQueued.accept(peer);
     }
 
     private void prune(NodeId peer, long now) {
         tree.makeLazy(peer);
-        changedAt.put(peer, now);
+        prunedAt.put(peer, now);
         effects.send(peer, new Prune());
     }
 }

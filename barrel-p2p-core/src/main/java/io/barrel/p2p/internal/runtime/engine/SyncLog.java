@@ -156,7 +156,9 @@ final class SyncLog {
 
     /** The node has accepted writes, has no database, and has reached none of its seed nodes since its start. */
     void onStoppingCutOff() {
-        failed("this node has reached none of its seed nodes since its start", durableStates.get().counts());
+        failed(
+                "this node has reached none of its seed nodes since its start",
+                durableStates.get().counts());
     }
 
     /**

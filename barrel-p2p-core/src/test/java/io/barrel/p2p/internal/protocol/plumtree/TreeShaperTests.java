@@ -58,7 +58,9 @@ class TreeShaperTests {
         machine.receive("parent", EMPTY_GRAFT);
 
         assertThat(machine.receive("x", EMPTY_GRAFT).sent()).isEmpty();
-        assertThat(machine.advance(PruneArbiter.CONCURRENT_MILLIS).receive("x", EMPTY_GRAFT).receivers(Graft.class))
+        assertThat(machine.advance(PruneArbiter.CONCURRENT_MILLIS)
+                        .receive("x", EMPTY_GRAFT)
+                        .receivers(Graft.class))
                 .containsExactly("y");
     }
 
@@ -66,7 +68,8 @@ class TreeShaperTests {
     void emptyGraftThatCrossesAPruneIsAnswered() {
         machine.receive("parent", push(1, 1)).receive("child", push(1, 3));
 
-        assertThat(machine.receive("child", EMPTY_GRAFT).sent("child", Graft.class)).containsExactly(EMPTY_GRAFT);
+        assertThat(machine.receive("child", EMPTY_GRAFT).sent("child", Graft.class))
+                .containsExactly(EMPTY_GRAFT);
         assertThat(machine.receive("child", EMPTY_GRAFT).sent()).isEmpty();
     }
 
@@ -157,6 +160,21 @@ class TreeShaperTests {
 
         assertThat(machine.receive("parent", of("m", 4)).receivers(Graft.class)).containsExactly("child");
         assertThat(machine.receive("child", of("m", 5)).sent()).isEmpty();
+    }
+
+    @Test
+    void pruneIsUndoneAlsoIfAFirstCopyHasMadeTheEdgeEagerAtThisEnd() {
+        machine.receive("parent", of("m", 5)).receive("child", of("m", 5)).receive("child", of("m", 6));
+
+        assertThat(machine.receive("child", of("m", 4)).receivers(Graft.class)).containsExactly("child");
+    }
+
+    @Test
+    void copyThatKeepsTheTreeStillDisplacesAConcurrentBroadcast() {
+        machine.receive("parent", of("m", 5)).receive("child", of("m", 5));
+
+        assertThat(machine.receive("parent", of("m", 4).keepingTree()).receivers(Graft.class))
+                .containsExactly("child");
     }
 
     @Test
