@@ -6,7 +6,6 @@ import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
-import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
@@ -114,17 +113,14 @@ class OriginValidatorTests {
     @Test
     void copyOfABroadcastOfThisIncarnationIsNeitherEchoNorForged() {
         origins.begin(BEGIN);
-        gossip.publish("news", ByteBuffer.allocate(1), Map.of(), BEGIN);
         gossip.onNeighbourUp(PEER, BEGIN);
-        gossip.onTimer(new GossipTimer.Flush(), BEGIN);
+        gossip.publish("news", ByteBuffer.allocate(1), Map.of(), BEGIN);
         MessageId id = gossiped.stream()
                 .filter(RecordingEffects.Send.class::isInstance)
                 .map(output -> ((RecordingEffects.Send) output).message())
-                .map(GossipMessage.IHave.class::cast)
+                .map(GossipMessage.Push.class::cast)
                 .findFirst()
                 .orElseThrow()
-                .announcements()
-                .get(0)
                 .id();
 
         origins.receive(
