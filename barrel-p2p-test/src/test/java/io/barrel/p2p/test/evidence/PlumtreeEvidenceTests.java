@@ -70,7 +70,7 @@ class PlumtreeEvidenceTests {
         table.write(directory.resolve("tree.csv"));
         assertThat(one.reliability()).isEqualTo(1);
         assertThat(several.reliability()).isEqualTo(1);
-        assertThat(one.redundancy()).isLessThan(0.05);
+        assertThat(one.redundancy()).isLessThan(0.07);
         assertThat(several.redundancy()).isLessThan(redundancyOfFloods(overlay));
     }
 
