@@ -22,7 +22,7 @@ public sealed interface GossipMessage {
             long mesh)
             implements GossipMessage {
 
-        /** The digest of no mesh. Each release forwards such a copy over the tree, and changes no edge for it. */
+        /** The digest of no mesh. A copy with it is forwarded over the tree, and prunes no edge as a duplicate. */
         static final long KEEP_TREE = 1;
 
         /** Copies the context. */
@@ -39,7 +39,7 @@ public sealed interface GossipMessage {
             return mesh != 0 && mesh != KEEP_TREE;
         }
 
-        /** A copy that makes no edge eager or lazy. */
+        /** A copy that prunes no edge. */
         Push keepingTree() {
             return mesh == 0 ? new Push(id, topic, origin, round, payload, context, KEEP_TREE) : this;
         }

@@ -215,7 +215,7 @@ final class SyncDriver implements StorageEffects {
         }
     }
 
-    /** Notes the writes that a stop may lose. Jobs are none, because each start declares them again. */
+    /** Notes the writes that a stop may lose. Jobs do not count, because each start declares them again. */
     void onCommandCompleted(StateCommand command, CommandResult result) {
         tookWrites = tookWrites || (result.outcome() == CommandResult.Outcome.DONE && isDurableWrite(command));
     }
