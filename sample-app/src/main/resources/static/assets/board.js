@@ -87,7 +87,7 @@ function showReports(reports) {
     for (const report of reports.filter(({due}) => due > last).reverse()) {
         list.prepend(element("li", {"data-due": report.due},
             clock(report.due),
-            element("span", {class: "type"}, `${report.alive} nodes alive`),
+            element("span", {class: "type"}, `${report.alive} ${report.alive === 1 ? "node" : "nodes"} alive`),
             element("span", {class: "text"}, report.from)));
     }
     while (list.children.length > reports.length) {

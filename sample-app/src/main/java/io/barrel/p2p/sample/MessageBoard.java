@@ -76,7 +76,7 @@ class MessageBoard {
 
     @P2pListener(topic = TOPIC)
     void on(Lagged lagged) {
-        logger.warn("{} messages arrived too fast for this board and are missing on it", lagged.missed());
+        logger.warn("Messages arrived too fast for this board, which has missed {}", lagged.missed());
     }
 
     /** The messages, oldest first. */

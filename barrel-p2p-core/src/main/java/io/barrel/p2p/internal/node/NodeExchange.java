@@ -190,7 +190,7 @@ final class NodeExchange {
             failConnect(
                     node,
                     MessagingFailure.UNREACHABLE,
-                    "the node has been " + status.word() + " since "
+                    (status == MemberStatus.LEFT ? "the node left at " : "the node has been dead since ")
                             + member.get().since());
             return;
         }

@@ -62,10 +62,15 @@ public record Problem(
         }
     }
 
-    /** Makes the texts safe to log. */
+    /** Makes the texts safe to log, and ends the cause with a full stop, which a quoted exception lacks. */
     public Problem {
-        cause = LogSafeText.of(cause, MAX_TEXT);
+        cause = LogSafeText.of(isSentence(cause) ? cause : cause.stripTrailing() + ".", MAX_TEXT);
         fix = LogSafeText.of(fix, MAX_TEXT);
+    }
+
+    private static boolean isSentence(String text) {
+        String stripped = text.stripTrailing();
+        return stripped.isEmpty() || ".!?…".indexOf(stripped.charAt(stripped.length() - 1)) >= 0;
     }
 
     /** This problem, with a stack trace for the log. */

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.shard;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.shard.ShardListenerInvoker.Method;
 import io.barrel.p2p.internal.state.claim.GroupView;
@@ -180,10 +181,10 @@ final class JoinedGroup implements ShardGroup, SeatListener {
                 log.atWarn()
                         .addKeyValue("shards", name)
                         .log(
-                                "Stopping before {} partitions of the group {} were released: they are reported as"
+                                "Stopping with {} of the group {} still unreleased, and reported as"
                                         + " lost. Make releasing faster, or raise ShardOptions.releaseThreads or"
                                         + " claim.stop-timeout",
-                                lost,
+                                Problem.count(lost, "partition"),
                                 name);
             }
             state = State.ABANDONED;
@@ -203,9 +204,9 @@ final class JoinedGroup implements ShardGroup, SeatListener {
             log.atWarn()
                     .addKeyValue("shards", name)
                     .log(
-                            "Stopping before ShardListener.lost has returned for {} partitions of the group {},"
+                            "Stopping before ShardListener.lost has returned for {} of the group {},"
                                     + " which other nodes may own by now. The calls continue as long as the JVM runs",
-                            left,
+                            Problem.count(left, "partition"),
                             name);
         }
     }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client.stream;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.protocol.stream.StreamKey;
@@ -37,6 +38,7 @@ public final class StreamAcceptor implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.stream.StreamAcceptor");
 
+    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final Supplier<Optional<? extends StreamPort>> running;
     private final Map<String, StreamHandler> byTag = new ConcurrentHashMap<>();
     private volatile Executor executor = task -> {
@@ -112,7 +114,7 @@ public final class StreamAcceptor implements Capability {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for it
-    private static void serve(DefaultPeerStream stream, StreamHandler handler) {
+    private void serve(DefaultPeerStream stream, StreamHandler handler) {
         try {
             handler.onStream(stream);
             if (!handler.isAsynchronous()) {
@@ -128,11 +130,12 @@ public final class StreamAcceptor implements Capability {
             stream.reset(PeerStream.FAILED);
         } catch (Throwable e) {
             // Any failure is caught, because the other application must not wait forever.
+            StackTraceThrottle.Trace trace = traces.of(e);
             log.atWarn()
-                    .setCause(e)
+                    .setCause(trace.cause())
                     .addKeyValue("tag", stream.tag())
                     .addKeyValue("peer", stream.node())
-                    .log("The handler of the {} failed", stream);
+                    .log("The handler of the {} failed{}", stream, trace.suffix());
             stream.reset(PeerStream.FAILED);
         }
     }

@@ -207,8 +207,9 @@ final class QuicTransport implements TransportProvider.Bound {
         } else {
             group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
             log.atWarn()
-                    .log("The transport was not closed in time; the port is free when the process ends. This happens if"
-                            + " the application's jar was replaced while it ran");
+                    .log(
+                            "The transport was not closed in time ({} ms), so its UDP port may stay in use until the process ends",
+                            graceMillis + FINAL_GRACE_MILLIS);
         }
         resolver.closeAndJoin();
     }

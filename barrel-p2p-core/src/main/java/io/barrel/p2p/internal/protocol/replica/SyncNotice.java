@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public sealed interface SyncNotice {
 
         /** Says what has happened to the replica with that content. */
         public String describe(String noun) {
-            return "For lack of room, this node has dropped " + count + " tombstones of " + noun
+            return "For lack of room, this node has dropped " + Problem.count(count, "tombstone") + " of " + noun
                     + " early; its horizon is " + Instant.ofEpochMilli(horizon) + ". "
                     + (missedBy == null
                             ? "No member is known to have missed them."

@@ -416,7 +416,7 @@ final class HandlerDispatcher {
                 invoker.invoke(batch, next);
             }
         } catch (OutOfMemoryError e) {
-            HandlerInvoker.failed(batch, e, Level.WARN);
+            invoker.failed(batch, e, Level.WARN);
         }
     }
 }

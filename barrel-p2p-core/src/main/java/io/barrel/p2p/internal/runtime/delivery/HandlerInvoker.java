@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.HandlerRegistry;
@@ -32,6 +33,7 @@ final class HandlerInvoker {
     // The documented name of the logger.
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.Inboxes");
 
+    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final HandlerRegistry handlers;
     private final Consumer<ExchangeInput> post;
     private final FailureReporter failures;
@@ -141,8 +143,7 @@ final class HandlerInvoker {
         }
     }
 
-    private static ExchangeInput toResponse(
-            Delivery delivery, @Nullable ByteBuffer payload, @Nullable Throwable failure) {
+    private ExchangeInput toResponse(Delivery delivery, @Nullable ByteBuffer payload, @Nullable Throwable failure) {
         if (failure != null) {
             return failed(delivery, failure, Level.DEBUG);
         }
@@ -155,14 +156,17 @@ final class HandlerInvoker {
     }
 
     /** Logs that a message could not be handled, and creates the response for the caller. */
-    static ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
+    ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
         Message message = delivery.message();
         HandlerFailure failure = HandlerFailure.of(thrown);
-        log.atLevel(level)
-                .setCause(failure.thrown())
-                .addKeyValue("address", message.address())
-                .addKeyValue("peer", message.from())
-                .log("The handler of {} failed", message.address());
+        if (log.isEnabledForLevel(level)) {
+            StackTraceThrottle.Trace trace = traces.of(failure.thrown());
+            log.atLevel(level)
+                    .setCause(trace.cause())
+                    .addKeyValue("address", message.address())
+                    .addKeyValue("peer", message.from())
+                    .log("The handler of {} failed{}", message.address(), trace.suffix());
+        }
         return new ExchangeInput.Failed(
                 delivery,
                 MessagingFailure.REMOTE_ERROR,

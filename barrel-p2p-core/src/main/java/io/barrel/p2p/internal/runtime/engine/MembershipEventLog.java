@@ -9,6 +9,7 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +49,14 @@ final class MembershipEventLog {
     private final String cluster;
     private final Loop loop;
     private final IntSupplier alive;
+    private final Function<NodeId, Optional<Link>> links;
     private final Map<NodeId, Change> changes = new LinkedHashMap<>();
     private final Set<NodeId> gone = Collections.newSetFromMap(new LruMap<>(MAX_GONE));
     private @Nullable NodeId contact;
+    /** Whether this node has had a neighbour since it started, or since it last left the cluster. */
+    private boolean hadNeighbour;
+    /** The greatest incarnation, and so the latest start, of the members that this node has known. */
+    private long latestStart;
     /** How many members there were before: a node that has left knows none any more. */
     private int members;
     /** Set while there is something to log. */
@@ -67,12 +75,15 @@ final class MembershipEventLog {
      *
      * @param cluster its name
      * @param alive returns how many members are alive, this node included
+     * @param links returns the link to a peer
      */
-    MembershipEventLog(NodeId self, String cluster, Loop loop, IntSupplier alive) {
+    MembershipEventLog(
+            NodeId self, String cluster, Loop loop, IntSupplier alive, Function<NodeId, Optional<Link>> links) {
         this.self = self;
         this.cluster = cluster;
         this.loop = loop;
         this.alive = alive;
+        this.links = links;
     }
 
     /** Takes events in their order, and logs them soon. */
@@ -101,6 +112,7 @@ final class MembershipEventLog {
                     .log("{}: {}", LogSafeText.of(event.text()), LogSafeText.of(event.toString()));
         }
         if (event instanceof MemberUp up) {
+            latestStart = Math.max(latestStart, up.incarnation());
             boolean back = gone.remove(up.node());
             // It was marked dead by mistake, as members on the other side briefly are when a network partition heals.
             if (changes.get(up.node()) == Change.FAILED) {
@@ -112,8 +124,12 @@ final class MembershipEventLog {
             recordChange(down.node(), down.left() ? Change.LEFT : Change.FAILED);
             gone.add(down.node());
         } else if (event instanceof NodeJoined joined) {
-            contact = joined.contact();
+            if (links.apply(joined.contact()).filter(this::isToNewcomer).isEmpty()) {
+                contact = joined.contact();
+            }
+            hadNeighbour = true;
         } else if (event instanceof NodeLeft) {
+            hadNeighbour = false;
             flush();
             log.atInfo().addKeyValue("node", self).log("Left cluster '{}'", cluster);
         } else if (event instanceof NodeRevoked revoked) {
@@ -126,6 +142,16 @@ final class MembershipEventLog {
                             revoked.issuer(),
                             LogSafeText.of(revoked.reason()));
         }
+    }
+
+    /**
+     * Whether the peer has joined this node, and not the reverse: it started later than all nodes that this one has
+     * known. A seed node that this node has dialled for its first join is no newcomer, however late it started.
+     */
+    private boolean isToNewcomer(Link link) {
+        boolean startedLater = link.session().incarnation()
+                > Math.max(latestStart, link.localSession().incarnation());
+        return startedLater && (hadNeighbour || !link.dialled());
     }
 
     /** Only the last change of a member is logged, at its place in the order. */

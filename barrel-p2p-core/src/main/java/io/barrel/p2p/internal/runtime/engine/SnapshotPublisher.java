@@ -48,7 +48,8 @@ final class SnapshotPublisher {
                 context.settings.self().node(),
                 context.revocations.cluster(),
                 context.loop,
-                () -> machine.roster().view().count(MemberStatus.ALIVE));
+                () -> machine.roster().view().count(MemberStatus.ALIVE),
+                links::link);
         this.lastNeighbour = new LastNeighbourProbe(context.loop, peer -> {
             losses.onPortClosed(peer);
             publishViews();

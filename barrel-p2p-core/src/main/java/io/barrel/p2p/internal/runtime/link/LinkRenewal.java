@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.link;
 
 import io.barrel.p2p.internal.base.clock.Backoff;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.LinkTable;
@@ -118,10 +119,9 @@ public final class LinkRenewal {
             log.atWarn()
                     .addKeyValue("links", remaining)
                     .log(
-                            "{} peers keep the previous certificate, address or incarnation of this node, because"
-                                    + " they could not be dialled in {} attempts. This is harmless for peers behind"
-                                    + " NAT",
-                            remaining,
+                            "The previous certificate, address or incarnation of this node stays in use with {}, which"
+                                    + " could not be dialled in {} attempts. This is harmless for peers behind NAT",
+                            Problem.count(remaining, "peer"),
                             rounds);
         }
     }

@@ -19,6 +19,7 @@ import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.LogCapture;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,8 @@ class MembershipEventLogTests {
 
     private final ManualLoop loop = new ManualLoop();
     private int alive = 3;
-    private final MembershipEventLog log = new MembershipEventLog(SELF, "orders", loop, () -> alive);
+    private final MembershipEventLog log =
+            new MembershipEventLog(SELF, "orders", loop, () -> alive, peer -> Optional.empty());
 
     @Test
     void nodeThatJoinsHasOneLineHoweverManyMembersItFinds() {

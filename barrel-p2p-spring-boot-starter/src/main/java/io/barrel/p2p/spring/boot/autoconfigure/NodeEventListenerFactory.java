@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -70,15 +71,20 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
         }
     }
 
-    static void logFailure(Object listener, NodeApplicationEvent<?> event, RuntimeException failure) {
+    static void logFailure(Object listener, NodeApplicationEvent<?> event, StackTraceThrottle.Trace trace) {
         logger.atError()
-                .setCause(failure)
+                .setCause(trace.cause())
                 .addKeyValue("eventText", event.getPayload())
                 .addKeyValue("listener", listener)
-                .log("A listener failed on {}; the other listeners are still called", event.getPayload());
+                .log(
+                        "A listener failed on {}; the other listeners are still called{}",
+                        event.getPayload(),
+                        trace.suffix());
     }
 
     private static final class Listener extends ApplicationListenerMethodAdapter {
+
+        private final StackTraceThrottle traces = new StackTraceThrottle();
 
         Listener(String beanName, Class<?> type, Method method) {
             super(beanName, type, method);
@@ -97,7 +103,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
             try {
                 super.onApplicationEvent(event);
             } catch (RuntimeException e) {
-                logFailure(this, event, e);
+                logFailure(this, event, traces.of(e));
             }
         }
     }

@@ -1,7 +1,7 @@
 // How this node sends broadcasts to its neighbours.
 
 import {element, render} from "./dom.js";
-import {bytes} from "./format.js";
+import {bytes, plural} from "./format.js";
 import {Table} from "./table.js";
 import {facts, mark} from "./text.js";
 
@@ -31,7 +31,7 @@ export const gossip = {
                     ...lazy.map((node) => ({node, kind: "lazy"})),
                 ]);
                 render(numbers, facts([
-                    ["Kept for repairs", `${cachedMessages} broadcasts, ${bytes(cachedBytes)}`],
+                    ["Kept for repairs", `${plural(cachedMessages, "broadcast", "broadcasts")}, ${bytes(cachedBytes)}`],
                     ["Announced, not received", `${missing}`],
                 ]));
             },

@@ -1,4 +1,4 @@
-package io.barrel.p2p.sample;
+package io.barrel.p2p.sample.launcher;
 
 import java.lang.reflect.Field;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;

@@ -1,8 +1,9 @@
-package io.barrel.p2p.sample;
+package io.barrel.p2p.sample.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.barrel.p2p.sample.SampleApplication;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,8 @@ class SiblingNodesTests {
 
     @Test
     void siblingGetsTheArgumentsButNotTheNumberOfNodes() {
-        List<String> command = SiblingNodes.command(new DefaultApplicationArguments("--nodes=3", "--server.port=0"));
+        List<String> command = SiblingNodes.command(
+                SampleApplication.class, new DefaultApplicationArguments("--nodes=3", "--server.port=0"));
 
         assertThat(command).contains("--server.port=0").doesNotContain("--nodes=3");
         assertThat(command)
@@ -24,7 +26,7 @@ class SiblingNodesTests {
     @ValueSource(strings = {"--nodes=0", "--nodes=-1", "--nodes=many", "--nodes=21", "--nodes"})
     void invalidNumberOfNodesIsRefusedBeforeAnythingStarts(String argument) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SiblingNodes.run(new DefaultApplicationArguments(argument)))
+                .isThrownBy(() -> SampleApplication.main(new String[] {argument}))
                 .withMessageContaining("must be a number of nodes from 1 to 20");
     }
 }

@@ -1,4 +1,4 @@
-package io.barrel.p2p.sample;
+package io.barrel.p2p.sample.launcher;
 
 import java.io.File;
 import java.io.IOException;
@@ -7,40 +7,49 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.DefaultApplicationArguments;
+import org.springframework.boot.context.event.ApplicationStartingEvent;
+import org.springframework.context.ApplicationListener;
 
 /**
- * Starts several nodes in separate processes, with this process's Java, class path and arguments. They end with the
- * process that started them: it stops them when it shuts down, and they stop by themselves if it was killed.
+ * With {@code --nodes=3}, starts three nodes in separate processes instead of one in this process. They get its Java,
+ * class path and arguments. They also end with it: it stops them when it shuts down, and they stop by themselves if it
+ * was killed.
  */
-final class SiblingNodes {
+final class SiblingNodes implements ApplicationListener<ApplicationStartingEvent> {
 
     private static final String NODES = "nodes";
     private static final String LAUNCHER = "sample.launcher-pid";
     private static final int MOST_NODES = 20;
     private static final long STOP_SECONDS = 20;
 
-    private SiblingNodes() {}
-
-    /** Runs the nodes of {@code --nodes} until all have ended. Returns false at once if this process runs alone. */
-    static boolean run(ApplicationArguments arguments) {
+    @Override
+    public void onApplicationEvent(ApplicationStartingEvent event) {
+        ApplicationArguments arguments = new DefaultApplicationArguments(event.getArgs());
+        endWithLauncher(arguments);
         int nodes = nodes(arguments);
-        if (nodes == 1) {
-            return false;
+        if (nodes > 1) {
+            Class<?> main = Objects.requireNonNull(event.getSpringApplication().getMainApplicationClass());
+            run(nodes, command(main, arguments));
+            System.exit(0);
         }
-        List<String> command = command(arguments);
+    }
+
+    /** Runs the nodes until all have ended. */
+    private static void run(int nodes, List<String> command) {
         List<Process> processes = new ArrayList<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(processes), "sibling-nodes"));
         for (int i = 0; i < nodes; i++) {
             processes.add(start(command));
         }
         processes.forEach(process -> process.onExit().join());
-        return true;
     }
 
     /** Shuts down this process as soon as the process that launched it has ended. */
-    static void endWithLauncher(ApplicationArguments arguments) {
+    private static void endWithLauncher(ApplicationArguments arguments) {
         List<String> launcher = arguments.getOptionValues(LAUNCHER);
         if (launcher == null) {
             return;
@@ -77,7 +86,7 @@ final class SiblingNodes {
         }
     }
 
-    static List<String> command(ApplicationArguments arguments) {
+    static List<String> command(Class<?> main, ApplicationArguments arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -89,7 +98,7 @@ final class SiblingNodes {
         if (classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator)) {
             command.addAll(List.of("-jar", classPath));
         } else {
-            command.addAll(List.of("-cp", classPath, SampleApplication.class.getName()));
+            command.addAll(List.of("-cp", classPath, main.getName()));
         }
         for (String argument : arguments.getSourceArgs()) {
             if (!argument.startsWith("--" + NODES + "=")) {

@@ -1,4 +1,4 @@
-package io.barrel.p2p.sample;
+package io.barrel.p2p.sample.launcher;
 
 import java.io.Closeable;
 import java.io.IOException;
