@@ -115,7 +115,8 @@ public sealed interface NodeInput extends ProtocolInput {
      * What the registry of the node and its failed handshakes show.
      *
      * @param expectsRenewals whether expired rows may be those of running nodes, which renew them after an outage
-     * @param defersWork whether an older node that is no member may go on with the work that needs no database
+     * @param defersWork whether this node must hold back work that the database does not guard, because an older node
+     *     that is no member may be doing it
      */
     record RegistryRead(RegistryState state, boolean expectsRenewals, boolean defersWork) implements NodeInput {
 

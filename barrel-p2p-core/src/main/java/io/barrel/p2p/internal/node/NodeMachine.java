@@ -327,7 +327,7 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.CheckClock
                 || input instanceof NodeInput.ClockRead
                 || input instanceof NodeInput.DatabaseClockRead) {
-            // The check of the clock has handled these.
+            // checkClock has handled these inputs.
         } else {
             throw new UnhandledCaseException(input);
         }

@@ -114,7 +114,7 @@ final class PauseRecovery {
             waitedMillis = progress ? 0 : waitedMillis + ran;
             // Throttling only delays a reconnect, so it counts half.
             if (health.advance(paused < SHORT_PAUSE_MILLIS ? paused / 2 : paused, ran, now)) {
-                // What it has learned so far may be outdated again.
+                // What the node has caught up on so far may be outdated again.
                 sources = Set.of();
             }
             review(now);
@@ -209,7 +209,7 @@ final class PauseRecovery {
     private void onAcknowledged(Acknowledgement acknowledgement, long now) {
         // The answer of one neighbour does not bring the broadcasts that wait in the link of another.
         behind |= caughtUpAt < resumedAt && isMissingBroadcasts.getAsBoolean();
-        // While the node keeps its seats, an answer counts only once it has what it has missed.
+        // While the node keeps its seats, an answer counts only once the node has caught up.
         if (!behind || health.state() == HealthState.POSSIBLY_REPLACED) {
             // Degraded neighbours accuse nobody for two idle timeouts after their own pauses.
             long graceMillis = acknowledgement.byDegraded() ? 2 * context.settings.idleMillis() : 0;

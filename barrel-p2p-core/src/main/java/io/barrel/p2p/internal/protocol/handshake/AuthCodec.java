@@ -115,7 +115,7 @@ final class AuthCodec {
     /**
      * Decodes a message, which is given without its length.
      *
-     * @throws MalformedInputException if they are not exactly one message
+     * @throws MalformedInputException if the bytes are not exactly one message
      */
     static AuthMessage decode(byte[] body) {
         Reader in = new Reader(body);

@@ -23,8 +23,8 @@ final class CookieKeyring {
     private final Map<NodeId, Cookie> byPeer = new LruMap<>(MAX_PEERS);
 
     /**
-     * The cookie to try with a peer that was not met yet: during a change all accept the former one, until one refuses
-     * it.
+     * The cookie to try with a peer that was not met yet. During a change of the cookie all nodes accept the former
+     * one, so it is tried until a peer refuses it.
      */
     private Cookie likely;
 

@@ -179,7 +179,8 @@ final class HandshakeMachine implements Handshake {
         if (state.compareTo(HandshakeState.SESSION) < 0
                 && (reason.equals(AuthFailure.DATABASE_MISMATCH.word())
                         || reason.equals(AuthFailure.STALE_INCARNATION.word()))) {
-            // These keep this node from its cluster, so only a peer that has proved the cookie may say them.
+            // These two reasons keep this node out of its cluster, so only a peer that has proved the cookie may give
+            // them.
             throw outOfOrder(reason);
         }
         if (client && state == HandshakeState.PROOF && reason.equals(AuthFailure.COOKIE_MISMATCH.word())) {

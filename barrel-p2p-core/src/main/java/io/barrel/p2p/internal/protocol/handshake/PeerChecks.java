@@ -165,7 +165,7 @@ record PeerChecks(LocalAuthContext local) {
         return newer ? Instant.ofEpochMilli(offered.last().issuedAtMillis()) : null;
     }
 
-    /** False for a link that is dated in the future, because no later one would be followed after it. */
+    /** False if the last link is dated in the future: once it is pinned, no later link would be followed. */
     private boolean isPlausible(SuccessionChain offered, long now) {
         return offered.last().issuedAtMillis()
                 <= now + local.config().timestampWindow().toMillis();
@@ -209,7 +209,7 @@ record PeerChecks(LocalAuthContext local) {
                     "the peer speaks session protocols " + range(theirs) + ", this node " + range(ours));
         }
         if (theirs.capabilities().isEmpty()) {
-            // It has the same protocol version, but would ignore batches of messages and requests to retransmit.
+            // Release 1 has the same protocol version, but would ignore batches and requests to retransmit.
             throw new HandshakeException(
                     AuthFailure.UNSUPPORTED_VERSION, "the peer runs release 1: upgrade it one release at a time");
         }

@@ -28,7 +28,7 @@ public final class PublicKeyFormats {
     /**
      * The key in a file.
      *
-     * @throws MalformedInputException saying what it is instead
+     * @throws MalformedInputException saying what the file holds instead
      */
     public static PublicKey parse(byte[] content) {
         PublicKey key = read(content);
@@ -57,7 +57,7 @@ public final class PublicKeyFormats {
     /**
      * The key of a text.
      *
-     * @throws MalformedInputException saying what it is instead
+     * @throws MalformedInputException saying what the text holds instead
      */
     public static PublicKey parse(String text) {
         if (text.contains("-----BEGIN ")) {
@@ -89,7 +89,7 @@ public final class PublicKeyFormats {
         return PublicKey.of(raw);
     }
 
-    /** Whether that is the private key of a public one; its form alone does not show it. */
+    /** Whether the candidate is the private half of the public key. Its form alone does not show that. */
     static boolean isPrivateHalf(PublicKey candidate, PublicKey publicKey) {
         return NodeIdentity.ofSeed(candidate.bytes()).publicKey().equals(publicKey);
     }

@@ -28,7 +28,8 @@ final class ContactSearch {
     static final long UNKNOWN_CONTACT_BACKOFF_MILLIS = 1_000;
 
     /**
-     * The cap of that backoff, in heal periods. Not shorter, because looking up contacts loads other systems, too.
+     * The cap of the backoff for unknown contacts, in heal periods. Not shorter, because looking up contacts loads
+     * other systems, too.
      */
     static final int MAX_BACKOFF_HEAL_PERIODS = 10;
 

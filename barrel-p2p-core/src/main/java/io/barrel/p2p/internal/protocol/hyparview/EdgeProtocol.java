@@ -112,7 +112,7 @@ final class EdgeProtocol {
         if (local == null || !local.isSent() || local.edge() != edge) {
             Neighbour known = active.get(from.node());
             if (accepted && known != null && known.isCrossed(edge)) {
-                // Our reply overtook the withdrawn proposal, so the peer took that for a new one.
+                // Our reply overtook our withdrawn proposal, so the peer took the proposal for a new one.
                 known.markCrossed(known.edge());
                 known.update(from, edge);
             } else if (accepted && !active.hasEdge(from.node(), edge)) {

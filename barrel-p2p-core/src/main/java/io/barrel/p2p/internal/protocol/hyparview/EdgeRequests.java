@@ -77,8 +77,8 @@ final class EdgeRequests {
     }
 
     /**
-     * The walk of a newcomer ends here: accepts it even if the active view is full. If too many walks end here, it only
-     * remembers it.
+     * The walk of a newcomer ends here: accepts the newcomer even if the active view is full. If too many walks end
+     * here, this node only remembers the newcomer.
      */
     void acceptForwardJoin(Peer joiner, long now) {
         if (active.contains(joiner.node()) || proposals.contains(joiner.node())) {

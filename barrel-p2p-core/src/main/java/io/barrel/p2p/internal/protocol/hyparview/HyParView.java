@@ -294,7 +294,7 @@ public final class HyParView {
         } else if (timer instanceof MembershipTimer.Pending pending) {
             requests.onPendingTimeout(pending, now);
         } else if (timer instanceof MembershipTimer.Maintain) {
-            // What is due is done after each input.
+            // The timer only wakes the machine, which does the maintenance that is due after every input.
             scheduler.onCheckFired();
         } else {
             throw new UnhandledCaseException(timer);

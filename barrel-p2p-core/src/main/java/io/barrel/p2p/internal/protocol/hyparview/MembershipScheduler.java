@@ -61,7 +61,7 @@ final class MembershipScheduler {
         }
     }
 
-    /** The timer has fired. */
+    /** The timer of {@link #scheduleCheck} has fired. */
     void onCheckFired() {
         checkAt = Long.MAX_VALUE;
     }

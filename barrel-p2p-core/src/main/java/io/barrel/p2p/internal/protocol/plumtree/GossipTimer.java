@@ -8,7 +8,7 @@ public sealed interface GossipTimer extends ProtocolTimer {
     /** Time to send the announcements that wait. */
     record Flush() implements GossipTimer {}
 
-    /** Time to send those that a {@link FullMesh} needs only after two failures. */
+    /** Time to send the deferred announcements, which a {@link FullMesh} needs only after two failures. */
     record FlushDeferred() implements GossipTimer {}
 
     /** Time to ask for a broadcast that was announced and did not arrive. */

@@ -23,7 +23,7 @@ final class MessageCache {
     /** How often one broadcast is sent to the same peer on request: an answer may be lost, but not every time. */
     static final int MAX_RESENDS = 8;
 
-    /** How many are announced again to a member: so few that it still remembers the ids of those that it has. */
+    /** How many broadcasts are announced again to a member: so few that it still remembers the ids it has seen. */
     private static final int MAX_OWED = SeenIds.MAX_SIZE / 4;
 
     private final long ageMillis;
@@ -67,7 +67,7 @@ final class MessageCache {
             return Collections.frequency(sentTo, peer) < MAX_RESENDS && sentTo.add(peer);
         }
 
-        /** Anti-entropy repairs the others. */
+        /** Whether the application published the broadcast. Anti-entropy repairs the loss of internal broadcasts. */
         private boolean isOfApplication() {
             return !push.topic().startsWith(Gossip.RESERVED_PREFIX);
         }
@@ -128,8 +128,8 @@ final class MessageCache {
     }
 
     /**
-     * Of those kept since a point in time, oldest first: the newest {@code max}, the unsent ones, and those of the
-     * application since {@code owedSince}.
+     * Selects from the broadcasts cached at {@code since} or later, oldest first: the newest {@code max}, the unsent
+     * ones, and those of the application since {@code owedSince}.
      */
     List<Push> newest(int max, long since, long owedSince) {
         List<Push> newest = new ArrayList<>();

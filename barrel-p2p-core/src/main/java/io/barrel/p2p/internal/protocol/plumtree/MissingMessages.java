@@ -55,8 +55,8 @@ final class MissingMessages {
         Map<NodeId, Announcer> announcers = missing.computeIfAbsent(id, key -> new LinkedHashMap<>());
         Announcer known = announcers.get(by);
         if (known != null && known.grafted) {
-            // It still has the broadcast, so its answer was lost or it was too busy: it is asked again, after the
-            // others.
+            // The announcer still has the broadcast, so its answer was lost or it was too busy. It is asked again,
+            // after the other announcers.
             announcers.remove(by);
         }
         if (announcers.size() < MAX_ANNOUNCERS && !announcers.containsKey(by)) {

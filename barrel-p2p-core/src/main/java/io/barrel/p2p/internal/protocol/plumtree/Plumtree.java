@@ -37,13 +37,16 @@ public final class Plumtree {
     /** The capability of a node that knows broadcasts to a {@link FullMesh}. Others would prune their tree apart. */
     public static final String CAPABILITY = "mesh";
 
-    /** How long their announcements wait, in milliseconds: they are needed only if the origin or its link fails. */
+    /** How long announcements in a mesh wait, in milliseconds: they are needed only if the origin or a link fails. */
     static final long MESH_ANNOUNCE_MILLIS = 250;
 
-    /** How long those to others than the successor wait: they are needed only if the ring is broken as well. */
+    /** How long announcements to peers other than the successor are deferred: only a broken ring needs them. */
     static final long MESH_DEFER_MILLIS = 2_000;
 
-    /** So much traffic ends that wait, because it displaces broadcasts from the cache. Heavy traffic gains nothing. */
+    /**
+     * This many bytes of broadcasts end the {@link #MESH_DEFER_MILLIS} early, because they displace older broadcasts
+     * from the cache. Under heavy traffic, deferring gains nothing.
+     */
     static final int MESH_DEFER_BYTES = 64 << 10;
 
     /** With fewer neighbours, as by default, announcing to all costs little and repairs two failures sooner. */
@@ -248,8 +251,8 @@ public final class Plumtree {
     }
 
     /**
-     * A tree that is pruned around a node that leaves would be divided without it. A mesh must be pruned all the same,
-     * or each such broadcast would take all its edges.
+     * The copy of a broadcast to send. After this node has left, its copies prune no edges, because a tree pruned
+     * around it would be divided without it. In a mesh they still prune, or each broadcast would take all edges.
      */
     private Push outgoing(Push push) {
         return left && !leftMesh ? push.keepingTree() : push;
@@ -274,8 +277,8 @@ public final class Plumtree {
         boolean pushed = false;
         for (NodeId peer : tree.peers()) {
             if (peer.equals(from) || missing.isAnnouncedBy(push.id(), peer)) {
-                // It has the broadcast. Another copy would only make it prune the edge, which may have been grafted
-                // just now.
+                // The peer has the broadcast. Another copy would only make it prune the edge, which may have been
+                // grafted just now.
                 continue;
             }
             if (covered && from != null) {
@@ -329,7 +332,10 @@ public final class Plumtree {
         announced.forEach(announcement -> shaper.onLateAnnouncement(from, announcement, now));
     }
 
-    /** The edge to a peer has become eager, and its former path may not bring what waits to be announced to it. */
+    /**
+     * Sends a peer in full the broadcasts that wait to be announced to it. Its edge has become eager, and its former
+     * path may not bring them.
+     */
     private void pushQueued(NodeId peer) {
         for (MessageId id : announcements.queuedFor(peer)) {
             MessageCache.CachedPush cached = cache.get(id);

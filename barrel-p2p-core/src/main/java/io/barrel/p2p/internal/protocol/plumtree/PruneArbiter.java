@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which broadcasts may prune edges. Where eager edges form a cycle, a node gets a duplicate, and one edge is
  * pruned. Two concurrent broadcasts could prune two edges of the cycle, and partition the tree. So all nodes choose the
- * same one: that of the origin with the least name, and among its concurrent broadcasts that with the least id.
+ * same broadcast: the one whose origin has the least name and, among the concurrent broadcasts of that origin, the
+ * least id.
  */
 final class PruneArbiter {
 
@@ -74,7 +75,7 @@ final class PruneArbiter {
         return chosen.contains(id);
     }
 
-    /** The broadcast prunes nothing here, but still keeps concurrent ones from it, because it may prune elsewhere. */
+    /** The broadcast no longer prunes here. It may prune elsewhere, so concurrent broadcasts still must not. */
     void revoke(MessageId id) {
         chosen.remove(id);
     }

@@ -52,7 +52,7 @@ final class TreeShaper {
         this.effects = effects;
     }
 
-    /** If a new broadcast takes the right to prune from a concurrent one, the prunes of that one are undone. */
+    /** If a new broadcast takes the right to prune from a concurrent one, this node undoes its recent prunes. */
     void onNewBroadcast(Push push, long now) {
         if (!push.isOfMesh() && arbiter.consider(push.origin(), push.id(), now)) {
             List.copyOf(tree.peers()).stream()
@@ -129,17 +129,17 @@ final class TreeShaper {
     }
 
     /**
-     * The tree may be divided at this node, so each neighbour gets an empty GRAFT. Each of those makes one more edge
-     * eager, and hardly ever do all of them stay within one part.
+     * The tree may be divided at this node, so each neighbour gets an empty GRAFT. Each GRAFT makes one more edge
+     * eager, and those edges hardly ever all stay within one part of the tree.
      */
     void reconnect(long now) {
         List.copyOf(tree.peers()).forEach(peer -> graft(peer, now));
     }
 
-    /** Over an eager edge, an empty GRAFT asks for a lazy edge, unless it crossed this node's own. */
+    /** Handles an empty GRAFT. Over an eager edge it asks to make a lazy edge eager, unless it crossed our GRAFT. */
     void onEmptyGraft(NodeId from, long now) {
         if (isRecent(prunedAt, from, now)) {
-            // This node's PRUNE may have crossed it, and would leave the edge eager at this end only.
+            // This node's PRUNE may have crossed the GRAFT, and would leave the edge eager at this end only.
             graft(from, now);
         } else if (tree.isLazy(from)) {
             tree.makeEager(from);

@@ -29,7 +29,10 @@ public final class AbsentMembers {
      */
     record Absence(NodeId member, long since, long until, boolean listed, boolean left) {}
 
-    /** A member has left or was marked dead at that time. If too many are absent, the earlier ones stand for it. */
+    /**
+     * A member has left or was marked dead at that time. It is not recorded if too many members are absent already:
+     * their earlier absences cover it.
+     */
     public void onGone(NodeId member, long at, boolean left) {
         Absence before = absences.remove(member);
         long since = before != null && at < before.until() ? before.since() : at - SPREAD_MILLIS;
@@ -46,7 +49,9 @@ public final class AbsentMembers {
         update(member, now + AntiEntropy.MAX_SESSION_MILLIS, true);
     }
 
-    /** The roster has dropped a member, which may still run beyond a network partition. It counts until then. */
+    /**
+     * The roster has dropped a member that may still run beyond a network partition. Its absence ends at {@code until}.
+     */
     public void onUnlisted(NodeId member, long until) {
         update(member, until, false);
     }

@@ -55,7 +55,7 @@ final class AntiEntropy implements CatchUp {
     /** The peers with which a new session is required. */
     private Set<NodeId> required = new LinkedHashSet<>();
 
-    /** The session that was in progress when they were required. */
+    /** The session that was in progress at the last {@link #require}, and so does not count as a new one. */
     private @Nullable SyncRound outdated;
 
     private long progressAt = Long.MIN_VALUE;
@@ -263,7 +263,7 @@ final class AntiEntropy implements CatchUp {
         } else if (message instanceof Push push) {
             send(from, new ReplicaMessage.Pushed(push.session(), merge(from, push.entries(), now)), withArchive);
             if (neighbours.contains(from) && !removalsOf(push.entries()).isEmpty()) {
-                // Only the initiator of a session can send them.
+                // The peer lacks archived removals, which only the initiator of a session can send.
                 startOrEnqueue(from, now);
             }
         } else if (message instanceof ReplicaMessage.Flush flush && peerSummary != null) {
@@ -289,7 +289,7 @@ final class AntiEntropy implements CatchUp {
             round.responded = true;
             round.peerSummary = peerSummary;
             if (!round.withArchive && peerSummary != null && (round.handsOver || listener.needsArchive(peerSummary))) {
-                // Only now it is known that the peer has an archive.
+                // Only the first response shows that the peer has an archive, so the session restarts to include it.
                 start(round.peer(), true, round.handsOver, now);
                 return;
             }
@@ -335,7 +335,7 @@ final class AntiEntropy implements CatchUp {
     private void mergeFetched(SyncRound round, long now) {
         List<ReplicaEntry> fetched = round.fetched;
         merge(round.peer(), fetched, now);
-        // Only now, so that a session whose merge throws cannot complete.
+        // Cleared only after the merge, so that a session whose merge throws cannot complete.
         round.fetched = List.of();
         List<ReplicaEntry> superseded = fetched.stream()
                 .filter(entry -> !table.tree.containsSame(entry))
@@ -346,7 +346,7 @@ final class AntiEntropy implements CatchUp {
         }
     }
 
-    /** A neighbour that fetches a whole copy would get it once more from each node that pushes. */
+    /** Whether to end the session because the peer fetches a whole copy, which each pushing node would resend. */
     private boolean isLeftToPeer(SyncRound round, @Nullable ReplicaSummary peer) {
         return !round.handsOver && peer != null && neighbours.contains(round.peer()) && listener.isCopying(peer);
     }

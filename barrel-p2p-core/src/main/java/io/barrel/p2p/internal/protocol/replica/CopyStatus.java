@@ -4,19 +4,19 @@ import java.util.Set;
 
 /** How far this node's copy of a durable replica can be relied on. {@link Event} is the table of transitions. */
 enum CopyStatus {
-    /** It has not been synchronized since the start, or since it was full. */
+    /** The copy has not been synchronized since the start, or since it was full. */
     COPYING,
-    /** No peer has more for it, and it waits for the rows of the shared store. */
+    /** No peer has more entries, and the copy waits for the rows of the shared store. */
     LOADING,
-    /** It has what its cluster has, as far as it can know. */
+    /** The copy has what its cluster has, as far as this node can know. */
     SYNCHRONIZED,
-    /** It may have missed changes, as during a time without neighbours. */
+    /** The copy may have missed changes, as during a time without neighbours. */
     BEHIND,
-    /** It is behind because of a pause, so it proves nothing that its peers are silent. */
+    /** The copy is behind because of a pause, so the silence of peers proves nothing. */
     PAUSED,
-    /** As {@link #PAUSED}, and peers must not synchronize from it. */
+    /** As {@link #PAUSED}, and peers must not synchronize from the copy. */
     STALLED,
-    /** It has refused entries for lack of capacity, and has had none since. */
+    /** The copy has refused entries for lack of capacity, and has had no capacity since. */
     FULL;
 
     /** Each event has the state that it leads to, then the states that it leads from. It leaves the others alone. */
@@ -25,17 +25,17 @@ enum CopyStatus {
         NEEDS_STORE(LOADING, COPYING, SYNCHRONIZED),
         /** Nobody has more, or nobody has answered in time. */
         CAUGHT_UP(SYNCHRONIZED, COPYING, LOADING, BEHIND, PAUSED, STALLED),
-        /** It has lost its last neighbour, got a first one, or discarded entries. */
+        /** The node has lost its last neighbour, got a first one, or discarded entries. */
         FELL_BEHIND(BEHIND, SYNCHRONIZED),
-        /** Only the wall clock shows a pause, so it may just have been set. */
+        /** Only the wall clock shows a pause, so the clock may just have been set. */
         CLOCK_STEPPED(PAUSED, SYNCHRONIZED, BEHIND),
-        /** The monotonic clock shows a pause, or it was longer than tombstones are kept. */
+        /** The monotonic clock shows a pause, or the pause was longer than tombstones are kept. */
         RESUMED(STALLED, SYNCHRONIZED, BEHIND, PAUSED),
-        /** There is no node that could be ahead of it. */
+        /** There is no node that could be ahead of this copy. */
         NOBODY_AHEAD(SYNCHRONIZED, BEHIND, PAUSED, STALLED),
-        /** It has refused an entry for lack of capacity. */
+        /** The copy has refused an entry for lack of capacity. */
         OVERFLOWED(FULL, COPYING, LOADING, SYNCHRONIZED, BEHIND, PAUSED, STALLED),
-        /** It is within its limits again. */
+        /** The copy is within its limits again. */
         CAPACITY_FREED(COPYING, FULL);
 
         private final CopyStatus to;

@@ -37,10 +37,10 @@ final class DurableEntryTable extends EntryTable {
     /** Removals that clear are dropped at the end of a sweep, when the entries that they end are gone. */
     private final List<ReplicaEntry> dueClears = new ArrayList<>();
 
-    /** Whether an archived one has come during the present sweep, which may have passed the entries that it ends. */
+    /** Whether an archived clear has come during this sweep, which may have passed the entries that it removes. */
     private boolean clearArrived;
 
-    /** Whether any has come since the last sweep began, and whether the capacity that it frees is needed soon. */
+    /** Whether a clear has come since the last sweep began, and whether the capacity that it frees is needed soon. */
     private boolean cleared;
 
     private boolean clearIsUrgent;
@@ -87,7 +87,7 @@ final class DurableEntryTable extends EntryTable {
         return SharedRow.of(entry, rules.isRemoval(entry));
     }
 
-    /** If a later entry has won, that one is written: the caller waits for it in place of its own. */
+    /** Writes the key to the shared store. If a later entry has won, the caller waits for that entry to be stored. */
     @Override
     void onPut(ByteString key) {
         future.remove(key);
@@ -131,7 +131,10 @@ final class DurableEntryTable extends EntryTable {
         return tombstones;
     }
 
-    /** Whether both should have the same archive. After an early drop, equal horizons do not show that. */
+    /**
+     * Whether this copy and the peer should have the same archive. After an early drop, equal horizons do not show
+     * that.
+     */
     boolean hasSameArchiveAs(ReplicaSummary peer) {
         return peer.horizon() == history.horizon() && (peer.horizon() == 0 || !tombstones.isEarly(peer.horizon()));
     }

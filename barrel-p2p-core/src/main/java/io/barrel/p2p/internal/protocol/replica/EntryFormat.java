@@ -40,7 +40,7 @@ public interface EntryFormat {
     @Nullable
     ReplicaEntry read(JsonLine line, long now);
 
-    /** From how many keys in its map on an entry that was read adds none. */
+    /** The number of keys at which the map of an imported entry takes no new key. */
     default int maxEntries(ReplicaEntry entry) {
         return Integer.MAX_VALUE;
     }

@@ -13,7 +13,7 @@ final class ExpirySweeper {
     /** Time between two slices of a sweep, in which the loop can do other work. */
     private static final long PAUSE_MILLIS = 10;
 
-    /** The same while a bound is exceeded. */
+    /** Time between two slices of a sweep while a bound is exceeded. */
     private static final long URGENT_PAUSE_MILLIS = 1;
 
     /** The shortest time between two sweeps. */

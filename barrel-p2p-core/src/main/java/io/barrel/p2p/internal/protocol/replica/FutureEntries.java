@@ -31,7 +31,7 @@ final class FutureEntries {
 
     private long trustedSince;
 
-    /** Those that wait for new timestamps. Meanwhile, older entries of peers may replace them in the table. */
+    /** The entries that wait for new timestamps. Meanwhile, older entries of peers may replace them in the table. */
     private final Map<ByteString, ReplicaEntry> entries = new LinkedHashMap<>();
 
     /** By timestamp, the wall clock's time of the entries in the table that were written after trusted ones. */
@@ -81,7 +81,9 @@ final class FutureEntries {
         }
     }
 
-    /** Whether an entry takes the place of one that waits and may yet win. The disk keeps that one, for a crash. */
+    /**
+     * Whether an entry replaces a future entry that may yet win. The disk keeps the future entry in case of a crash.
+     */
     boolean isProvisional(ReplicaEntry entry) {
         return !entries.isEmpty() && entries.containsKey(entry.key()) && HybridClock.millis(timestamp(entry)) < foundAt;
     }
@@ -129,7 +131,7 @@ final class FutureEntries {
             return true;
         });
         table.rules().clock().advanceTo(latestValid);
-        // They would end what is written from now on.
+        // A clear from the future would remove what is written from now on.
         entries.values().stream().filter(table.rules()::isClear).toList().forEach(table::expire);
     }
 
@@ -143,8 +145,8 @@ final class FutureEntries {
     }
 
     /**
-     * Writes them in their order, as of when they were found or, if later, written. If other nodes had an entry too,
-     * their version of its key stays, unless a clear before it was just written.
+     * Writes the waiting entries in their order, dated when they were found or, if later, written. If other nodes had
+     * an entry too, their version of its key stays, unless a clear before it was just written.
      */
     private void redate() {
         long start = HybridClock.timestamp(Math.min(foundAt, ports.wallMillis().getAsLong()));

@@ -59,7 +59,7 @@ final class LineageTracker {
         merge.onMet(peer.metAt());
         if (peer.lineage() != 0 && peer.entries() > 0) {
             if (history.isForeign(peer) && !table.hasHadData()) {
-                // It has started before it could reach its cluster.
+                // This node began its lineage before it could reach its cluster.
                 history.abandonLineage();
             }
             long known = history.lineage() == 0 ? lastSeen : history.lineage();
@@ -105,7 +105,7 @@ final class LineageTracker {
         }
     }
 
-    /** A peer that is no neighbour shows it only for the sync session with that peer. */
+    /** Whether this copy is stale, or is stale for one sync session relative to a peer that is no neighbour. */
     private boolean isStale(@Nullable ReplicaSummary peer) {
         return isStale() || (peer != null && history.isStaleRelativeTo(peer));
     }
@@ -122,7 +122,7 @@ final class LineageTracker {
                         && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
     }
 
-    /** This copy was stale, and has copied another afresh: sets aside what that one lacks. Returns how many entries. */
+    /** Sets aside the entries that this stale copy has and the other copy lacks. Returns how many. */
     int setAside(Collection<ReplicaEntry> inDoubt, ReplicaSummary other) {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;

@@ -114,7 +114,7 @@ final class LwwPolicy implements ReplicaPolicy, DurableRules {
         return entry.isTombstone() ? isOld(entry) : rules.hasEnded(entry);
     }
 
-    /** It loses against the value with the same version, so it ends nothing on a node where that value still counts. */
+    /** The tombstone loses to the value with the same version, so it removes nothing where that value still counts. */
     @Override
     public ReplicaEntry tombstone(ReplicaEntry entry) {
         return entry.isTombstone() ? entry : new ReplicaEntry(entry.key(), entry.version(), null);

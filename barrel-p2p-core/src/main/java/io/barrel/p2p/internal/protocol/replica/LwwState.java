@@ -134,7 +134,7 @@ public abstract class LwwState implements ReplicatedState {
                 || input instanceof StateInput.Notified
                 || input instanceof StateInput.WakeUp
                 || input instanceof StateInput.Leaving) {
-            // The content of a map does not depend on these.
+            // The content of a map does not depend on these inputs.
         } else {
             throw new UnhandledCaseException(input);
         }

@@ -27,7 +27,7 @@ record LwwVersion(long timestamp, NodeId node) {
         return ByteString.copyFrom(timestampBytes).concat(ByteString.copyFromUtf8(node.value()));
     }
 
-    /** @throws MalformedInputException if the bytes are not a dot */
+    /** @throws MalformedInputException if the bytes are not a timestamp followed by a node name */
     static LwwVersion of(ByteString version) {
         if (version.size() <= Long.BYTES) {
             throw new MalformedInputException("a dot must have more than 8 bytes, this one has " + version.size());

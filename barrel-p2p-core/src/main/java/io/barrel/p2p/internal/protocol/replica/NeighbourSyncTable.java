@@ -16,17 +16,17 @@ final class NeighbourSyncTable {
 
         boolean reported;
 
-        /** Whether any sync session with it has been completed, even one without the archive. */
+        /** Whether any sync session with this neighbour has been completed, even one without the archive. */
         boolean copied;
 
-        /** Its latest summary; null if it has sent none. */
+        /** The neighbour's latest summary; null if it has sent none. */
         @Nullable
         ReplicaSummary state;
 
-        /** Its distance when the last complete sync session with it began; -1 if there was none. */
+        /** The neighbour's distance when the last complete sync session with it began; -1 if there was none. */
         int distanceAtSync = -1;
 
-        /** When that sync session began, in milliseconds of the monotonic clock. */
+        /** When the last complete sync session began, in milliseconds of the monotonic clock. */
         long syncStartedAt;
 
         boolean hasCapacity() {
@@ -47,7 +47,7 @@ final class NeighbourSyncTable {
         return List.copyOf(all.keySet());
     }
 
-    /** Those that have not reported a lack of capacity. */
+    /** The neighbours that have not reported a lack of capacity. */
     List<NodeId> withCapacity() {
         return all.entrySet().stream()
                 .filter(entry -> entry.getValue().hasCapacity())
@@ -66,7 +66,7 @@ final class NeighbourSyncTable {
         all.putIfAbsent(node, new Neighbour());
     }
 
-    /** Returns whether it was a neighbour. */
+    /** Returns whether the node was a neighbour. */
     boolean remove(NodeId node) {
         return all.remove(node) != null;
     }
@@ -79,7 +79,7 @@ final class NeighbourSyncTable {
         }
     }
 
-    /** A sync session is complete that began at that time, when the neighbour had that distance. */
+    /** Records a completed sync session, with the neighbour's distance and the time when the session began. */
     void onSyncCompleted(NodeId node, int distance, long startedAt) {
         Neighbour neighbour = all.get(node);
         if (neighbour != null) {
@@ -99,7 +99,7 @@ final class NeighbourSyncTable {
         return all.values().stream().allMatch(neighbour -> neighbour.copied);
     }
 
-    /** Marks their summaries as possibly out of date. */
+    /** Marks the summaries of all neighbours as possibly out of date. */
     void invalidate() {
         for (Neighbour neighbour : all.values()) {
             neighbour.reported = false;
@@ -125,13 +125,16 @@ final class NeighbourSyncTable {
         return nearest;
     }
 
-    /** Whether this node has synced with each of them when that one expected no more entries within that distance. */
+    /**
+     * Whether no neighbour has more entries to offer: each reports at least {@code distance} hops to any source of
+     * entries, and did so when this node's last complete sync session with it began.
+     */
     boolean areExhausted(int distance) {
         return all.values().stream()
                 .allMatch(neighbour -> neighbour.distanceAtSync >= distance && neighbour.distance() >= distance);
     }
 
-    /** Whether the last complete sync session with each of them began at that time or later. */
+    /** Whether the last complete sync session with each neighbour began at {@code time} or later. */
     boolean areSyncedSince(long time) {
         return all.values().stream().allMatch(neighbour -> neighbour.syncStartedAt >= time);
     }
@@ -140,12 +143,12 @@ final class NeighbourSyncTable {
         return all.values().stream().anyMatch(neighbour -> neighbour.reported && neighbour.distance() == 0);
     }
 
-    /** Whether each of them has reported that it is not synchronized. */
+    /** Whether each neighbour has reported that it is not synchronized. */
     boolean isNoneSynchronized() {
         return all.values().stream().allMatch(neighbour -> neighbour.reported && neighbour.distance() != 0);
     }
 
-    /** The largest entry count among them. */
+    /** The largest entry count that a neighbour reports. */
     int maxEntries() {
         int max = 0;
         for (Neighbour neighbour : all.values()) {

@@ -16,7 +16,7 @@ final class OwnedPolicy implements ReplicaPolicy {
     /** How long the entries of a member that left are kept: its hand-overs must reach every node. */
     static final long LEFT_MILLIS = 120_000;
 
-    /** The same for a dead member, so that its entries count at once after a short network partition. */
+    /** How long the entries of a dead member are kept, so that they count at once after a short network partition. */
     private static final long DEAD_MILLIS = 600_000;
 
     private final StatePorts ports;

@@ -188,7 +188,7 @@ public abstract class OwnedState implements ReplicatedState {
         } else if (input instanceof StateInput.Notified
                 || input instanceof StateInput.WakeUp
                 || input instanceof StateInput.Leaving) {
-            // The subclass handles them below.
+            // The subclass handles these inputs in onInput.
         } else {
             throw new UnhandledCaseException(input);
         }

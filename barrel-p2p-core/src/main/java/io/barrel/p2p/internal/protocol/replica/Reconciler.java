@@ -22,7 +22,7 @@ final class Reconciler {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** What it needs to know of its replica. */
+    /** What the reconciler needs to know of its replica. */
     interface Owner {
 
         /** Whether the copy may be written to the store. */
@@ -54,13 +54,13 @@ final class Reconciler {
     private long requestId;
     private boolean aheadOfStore;
 
-    /** When it was last told to check; {@link #NEVER} if not since the last reconciliation began. */
+    /** When a check was last requested; {@link #NEVER} if not since the last reconciliation began. */
     private long checkRequestedAt = NEVER;
 
     private long dueAt = NEVER;
     private long retryMillis = RETRY.firstMillis();
 
-    /** Whether it waits after a failure, which no request cuts short. */
+    /** Whether the reconciler backs off after a failure. No request shortens the backoff. */
     private boolean backingOff;
 
     private @Nullable Attempt attempt;
@@ -69,7 +69,7 @@ final class Reconciler {
     private static final class Attempt {
         final long requestId;
 
-        /** It is skipped if the store has a checkpoint that is younger than this. */
+        /** The reconciliation is skipped if the store has a checkpoint that is younger than this. */
         final long maxAgeMillis;
 
         @Nullable
@@ -78,7 +78,7 @@ final class Reconciler {
         boolean outdated;
         Deque<List<Integer>> pages = new ArrayDeque<>();
 
-        /** Not null while it is being written. */
+        /** The new checkpoint while it is being written; otherwise null. */
         @Nullable
         StoreCheckpoint checkpoint;
 
@@ -163,7 +163,7 @@ final class Reconciler {
         }
     }
 
-    /** The timer has fired. */
+    /** The reconciliation timer has fired. */
     void begin(long now) {
         dueAt = NEVER;
         backingOff = false;

@@ -155,7 +155,7 @@ final class Reconciliation {
         }
         table.future.onStored(entry);
         if (!table.isValid(self, entry)) {
-            // It waits for its time, or for a later release.
+            // The row stays: it may become valid when its time has come, or for a later release.
             return true;
         }
         if (held == null && wasRemovedMeanwhile(entry)) {
@@ -175,8 +175,8 @@ final class Reconciliation {
             droppedClears.add(row);
             return true;
         }
-        // Without an entry it was cleared, has expired or is behind the horizon. With the same version it has another
-        // form.
+        // If this copy has no entry, the row was cleared, has expired or is behind the horizon. If the entry has the
+        // same version but another checksum, the row is another form of it.
         boolean obsolete = held == null
                 || (held.version().equals(entry.version()) && table.row(held).checksum() != row.checksum());
         return !obsolete || !delete(row, repair);
@@ -235,7 +235,10 @@ final class Reconciliation {
         return repair;
     }
 
-    /** Returns the checkpoint that says so, and adds it to the last repair unless it is withheld. */
+    /**
+     * Returns the checkpoint of this reconciliation, and adds it to the last repair unless it is withheld or the clocks
+     * differ.
+     */
     StoreCheckpoint checkpoint(SharedStoreOutput.Repair repair, boolean withheld) {
         ReplicaSummary copy = new ReplicaSummary(
                 history.lineage(), history.lineageSince(), history.horizon(), 0, false, table.tree.size(), true);

@@ -111,13 +111,14 @@ public final class Replica {
         } else if (input instanceof ReplicaInput.Restored
                 || input instanceof ReplicaInput.RewriteAll
                 || input instanceof SyncInput) {
-            // They concern a durable replica only.
+            // These inputs concern a durable replica only.
         } else {
             throw new UnhandledCaseException(input);
         }
         sweeper.arm(now);
         if (durable != null) {
-            // Before readers learn that the copy is synchronized, unless only the next step finds that.
+            // Future entries are checked before afterInput tells readers that the copy is synchronized, and again
+            // afterwards, because afterInput may be the first to find that it is.
             checkFutureEntries(durable);
             durable.synchronizer().afterInput();
             checkFutureEntries(durable);
@@ -163,7 +164,7 @@ public final class Replica {
                 || input instanceof ReplicaInput.Received
                 || input instanceof ReplicaInput.SyncWith
                 || input instanceof ReplicaInput.TimerFired) {
-            // All replicas handle them alike.
+            // All replicas handle these inputs alike, durable or not.
         } else {
             throw new UnhandledCaseException(input);
         }

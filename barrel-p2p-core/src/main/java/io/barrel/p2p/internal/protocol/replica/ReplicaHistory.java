@@ -308,8 +308,8 @@ final class ReplicaHistory {
     }
 
     /**
-     * The disk has lost entries. Until it has all again it has no lineage, so that no peer relies on it. If that is
-     * found at the start, neither has the copy in memory.
+     * The disk has lost entries. Until all are rewritten the disk has no lineage, so that no peer relies on it. If the
+     * loss is found at the start, the copy in memory has no lineage either.
      */
     void onDiskLost() {
         if (!started) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param members how many members are alive or suspected, this node included
  * @param hasBacklog whether further calls waited for the loop when the last command was applied
  * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
- * @param defersWork whether a node that is no member goes on with the work that the database does not guard
+ * @param defersWork whether this node must hold back work that the database does not guard, because an older node that
+ *     is no member may be doing it
  * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
  */

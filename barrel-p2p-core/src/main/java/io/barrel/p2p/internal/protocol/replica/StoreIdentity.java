@@ -41,7 +41,7 @@ public final class StoreIdentity {
         IMPORTED,
         /** Commits between its value and its counter were lost, and the data directories are merged. */
         MERGED,
-        /** The same, but the table holds. */
+        /** As {@link #MERGED}, but the table wins over the data directories. */
         REVERTED,
         /** Written and read back, to tell lost commits from a read replica that lags. */
         PROBE;

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** A notification about the synchronization of a durable replica. Its {@link SyncView} has changed already. */
 public sealed interface SyncNotice {
 
-    /** It is in another phase. */
+    /** The replica is in another phase. */
     record Changed() implements SyncNotice {}
 
     /**
-     * It has dropped tombstones before the end of their retention, for lack of room.
+     * The replica has dropped tombstones before the end of their retention, for lack of room.
      *
      * @param count how many since the start of the node
      * @param horizon the time of the newest, in milliseconds since 1970
@@ -20,7 +20,7 @@ public sealed interface SyncNotice {
      */
     record DroppedEarly(long count, long horizon, @Nullable NodeId missedBy) implements SyncNotice {
 
-        /** What an operator can do if a member has missed them. */
+        /** What an operator can do if a member has missed the dropped tombstones. */
         public static final String FIX = "Repeat the removals of entries that come back. A larger heap or"
                 + " barrel.p2p.memory.data-percent keeps more tombstones, and clear() needs only one.";
 
@@ -36,7 +36,7 @@ public sealed interface SyncNotice {
     }
 
     /**
-     * It relies on its own copy, because nothing came of its contacts or neighbours for that long.
+     * The node relies on its own copy, because nothing came of its contacts or neighbours for {@code millis}.
      *
      * @param entries how many entries it has, without removals
      * @param offered how many entries a synchronized peer had that is gone before they were copied; 0 if there was none
@@ -45,16 +45,16 @@ public sealed interface SyncNotice {
     record TimedOut(long millis, int entries, int offered, boolean oldDisk) implements SyncNotice {}
 
     /**
-     * After a short downtime, it has merged with a copy that has dropped tombstones from that time. Times are in
+     * After a short downtime, this copy has merged with a copy that has dropped tombstones from that time. Times are in
      * milliseconds since 1970.
      */
     record MergedDespiteHorizon(long downSince, long horizon) implements SyncNotice {}
 
-    /** It was stale, and has kept that many of its own last writes, because it may have had their only copy. */
+    /** This copy was stale, and has kept that many of its own last writes, because no other node may have them. */
     record KeptUnconfirmed(int entries) implements SyncNotice {}
 
     /**
-     * It has met a copy of another lineage, and both are more than an hour old.
+     * This copy has met a copy of another lineage, and both lineages are more than an hour old.
      *
      * @param entries how many entries this node had then
      * @param theirEntries how many the peer had

@@ -14,7 +14,7 @@ final class SyncRound {
     final boolean withArchive;
     final boolean handsOver;
 
-    /** When it began, in milliseconds of the monotonic clock. */
+    /** When the round began, in milliseconds of the monotonic clock. */
     final long startedAt;
 
     /** The entries that the peer lacks and did not get, because this copy is stale. */
@@ -23,10 +23,10 @@ final class SyncRound {
     /** The keys whose entries the peer has refused. */
     final Set<ByteString> lacking = new LinkedHashSet<>();
 
-    /** When it began, in milliseconds since 1970. */
+    /** When the round began, in milliseconds since 1970. */
     long startedWall;
 
-    /** As {@link Synchronizer} counted when it began. */
+    /** The epoch of the {@link Synchronizer} when the round began. A round of an earlier epoch proves nothing. */
     long epoch;
 
     /** The entries of the last response, until they are merged. An abandoned session drops them, as if lost. */

@@ -270,7 +270,10 @@ final class SyncSession {
         return false;
     }
 
-    /** A peer that sends an older entry takes this node's for one from the future. Only a push makes it say so. */
+    /**
+     * Pushes the local entries that are newer than the received ones. The peer takes them for entries from the future,
+     * and reports that only if they are pushed.
+     */
     void pushNewerThan(List<ReplicaEntry> received) {
         for (ReplicaEntry entry : received) {
             HashPrefix key = HashPrefix.ofHash(entry.keyHash());

@@ -140,7 +140,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             onPause(pause);
         }
         if (state.isAfterPause()) {
-            // Peers that were paused too may still lack them.
+            // Peers that were paused too may still lack the tombstones.
             table.holdTombstones(POLL_MILLIS);
         }
     }
@@ -162,7 +162,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (beyondRetention && reconciler != null) {
             reconciler.restart(now);
             if (state == CopyStatus.SYNCHRONIZED) {
-                // It has no peer, so only the shared store can show that other nodes have run meanwhile.
+                // This node has no peer, so only the shared store can show that other nodes have run meanwhile.
                 loadingEpoch = epoch;
                 transition(Event.NEEDS_STORE);
             }
@@ -237,7 +237,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         }
     }
 
-    /** While this holds, no timeout applies, and the contacts are tried again. */
+    /** Whether the cluster keeps this node out. Meanwhile no timeout applies, and the contacts are tried again. */
     private boolean isBlocked() {
         return ports.isBlocked().getAsBoolean();
     }
@@ -251,7 +251,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return !view.hasServedCopy && ports.isBootstrapping().getAsBoolean();
     }
 
-    /** The timer has fired. */
+    /** The timer {@link ReplicaTimer.Synchronize} has fired. */
     void tick() {
         period = 0;
         history.checkpoint();
@@ -334,12 +334,15 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 && !table.future.keys().isEmpty();
     }
 
-    /** Half as far while entries wait: enough for this node to give them new timestamps, not for peers to finish. */
+    /**
+     * The greatest distance that this node reports and waits for. It is halved while future entries wait: enough for
+     * this node to give them new timestamps, but not for its peers to finish.
+     */
     private int maxDistance() {
         return hasFutureEntries() ? ReplicaSummary.FAR / 2 : ReplicaSummary.FAR;
     }
 
-    /** No peer has more for this copy. Before the first time, the shared store may. */
+    /** No peer has more entries for this copy. A copy that is not complete yet must also load the shared store. */
     private void becomeSynchronized() {
         if (state.isComplete() || reconciler == null) {
             markSynchronized();
@@ -367,7 +370,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if ((state == CopyStatus.STALLED || (settled && history.isStarted())) && !left && areNeighboursExhausted()) {
             onNeighboursExhausted();
         } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
-            // They have just started, and copy from this node.
+            // The neighbours have just started, and copy from this node.
             transition(Event.NOBODY_AHEAD);
         }
         arm();
@@ -377,7 +380,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private void onNeighboursExhausted() {
         if (hasFutureEntries()) {
             table.future.onSynchronized();
-            // Peers may have had such entries too.
+            // Peers may have had entries from the future too.
             restart();
             return;
         }
@@ -467,7 +470,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 ? 0
                 : isFull() ? ReplicaSummary.FAR : Math.min(neighbours.distance(), maxDistance());
         if (state == CopyStatus.STALLED && now - resumedAt < PAUSE_MILLIS) {
-            // Its former neighbours may be about to link again.
+            // The former neighbours of this node may be about to link again.
             distance = 1;
         }
         return new ReplicaSummary(
@@ -514,7 +517,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return !isFull() && !peer.full() && (!isSynchronized() || table.hasSameArchiveAs(peer));
     }
 
-    /** An unsynchronized copy polls its neighbours. This one must need no completed session itself. */
+    /** An unsynchronized peer polls its neighbours. This copy must be synchronized, or it needs sessions of its own. */
     @Override
     public boolean isCopying(ReplicaSummary peer) {
         return isSynchronized()

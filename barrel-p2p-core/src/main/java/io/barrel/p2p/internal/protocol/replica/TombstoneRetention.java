@@ -23,10 +23,13 @@ final class TombstoneRetention {
     /** An early drop is reported for this long after the absence, because removed entries return with the member. */
     private static final long REPORT_MILLIS = 3_600_000;
 
-    /** For this long after a start none is dropped by its age: after a stop of all nodes, others may start later. */
+    /** For this long after a start no removal is dropped by age: after a stop of all nodes, others may start later. */
     private static final long HOLD_AFTER_START_MILLIS = 3_600_000;
 
-    /** The same after an old removal has ended an entry here, so it reaches the other nodes that have that entry. */
+    /**
+     * For this long after an old removal has ended an entry here, no removal is dropped by age, so that the old one
+     * reaches the other nodes that have the entry.
+     */
     private static final long HOLD_AFTER_LATE_REMOVAL_MILLIS = 600_000;
 
     /** Removals are dropped by their age in steps of at most this, so that all nodes have the same most of the time. */
@@ -53,7 +56,7 @@ final class TombstoneRetention {
     /** All members are taken to have the removals until this time. */
     private long seenUntil = Long.MAX_VALUE;
 
-    /** That of a dead member. One that has left reports missed removals itself, if it returns. */
+    /** The longest absence of a dead member. A member that has left reports missed removals itself, if it returns. */
     private AbsentMembers.@Nullable Absence absence;
 
     private long droppedEarly;
@@ -106,8 +109,8 @@ final class TombstoneRetention {
     }
 
     /**
-     * How many bytes they may take now. A quarter of the free heap is not lent, because values come faster than a sweep
-     * makes room. Of two replicas that both borrow, each is entitled to half.
+     * How many bytes archived removals may take now. A quarter of the free heap is not lent, because values come faster
+     * than a sweep makes room. Of two replicas that both borrow, each is entitled to half.
      */
     private long room() {
         MemoryBudget memory = ports.memory();
@@ -203,7 +206,7 @@ final class TombstoneRetention {
         return changedAt <= wallMillis.getAsLong() - AbsentMembers.SPREAD_MILLIS;
     }
 
-    /** Whether it has reached all members, as of the last sweep. */
+    /** Whether a removal of that time has reached all members, as of the last sweep. */
     boolean isSeenByAll(long changedAt) {
         return hasSpread(changedAt) && changedAt <= seenUntil;
     }

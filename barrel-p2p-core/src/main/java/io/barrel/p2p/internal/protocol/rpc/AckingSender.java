@@ -39,7 +39,7 @@ final class AckingSender {
     void retransmit(Conversation conversation, OutboundMessage item) {
         write(conversation, item);
         if (item.kind == Kind.REQUEST && item.isAbandoned()) {
-            // It was cancelled, but the peer may have got the cancellation before the request.
+            // The request was cancelled, but the peer may have got the cancellation before the request.
             cancel(conversation, item.number);
         }
     }

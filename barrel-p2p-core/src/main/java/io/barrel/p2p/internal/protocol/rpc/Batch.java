@@ -63,7 +63,7 @@ public final class Batch {
         }
         int length = Short.toUnsignedInt(batch.getShort());
         int from = batch.position();
-        // First, so that only this one is lost if there is no memory for it.
+        // Advance first, so that only this message is lost if there is no memory to copy it.
         batch.position(from + length);
         byte[] content = new byte[length];
         batch.get(from, content);

@@ -55,7 +55,7 @@ final class ClientSide {
         OutboundMessage item = new OutboundMessage(kind, 0, call, call.takePayload(), null, "", "");
         String full = conversation.overloadReason(item, config, ports.memory());
         if (isBatch && (full != null || !ports.acceptsBatches(session.node))) {
-            // Some of its messages may still fit.
+            // Some messages of the batch may still fit.
             calls.splitBatch(call, item.takePayload());
             return;
         }

@@ -116,7 +116,7 @@ final class Conversation {
     /** The utilization of the queue, from 0 to 1. */
     double queueUtilization(MessagingConfig config) {
         double bytes = (double) sendWindow.queuedBytes() / config.queueBytes();
-        // Requests may wait beyond that.
+        // Requests may be queued beyond the limit of bytes, so that ratio is capped.
         return Math.max((double) messages() / config.queueLength(), Math.min(1, bytes));
     }
 
@@ -134,7 +134,7 @@ final class Conversation {
                     + config.queueBytes();
         }
         if (memory.received().used() > memory.received().max()) {
-            // The application is slower with the replies to earlier ones.
+            // The application consumes the replies to earlier requests more slowly than it sends new ones.
             return memory.received().exhaustedMessage();
         }
         return sum <= SendWindow.WINDOW_BYTES || memory.sent().isFairShare(sum)

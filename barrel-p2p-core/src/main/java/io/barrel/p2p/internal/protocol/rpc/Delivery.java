@@ -34,7 +34,7 @@ public final class Delivery {
     /** How many messages of a batch were dispatched. */
     private int dispatched;
 
-    /** How many of them are not finished, if they are handled in any order. On the loop. */
+    /** How many dispatched messages are not finished, if they are handled in any order. On the loop. */
     private int unfinished;
 
     /** Read by any thread; without its content once that need not be kept. */
@@ -190,11 +190,13 @@ public final class Delivery {
 
     /** The result of {@link #begin}. */
     public enum BeginResult {
-        /** It must be handled now. */
+        /** The message must be handled now. */
         NOW,
-        /** It is being handled or was handled already, out of order. */
+        /** The message is being handled or was handled already, out of order. */
         ALREADY_BEGUN,
-        /** It must wait for messages that are handled out of order; the last {@link #end} of them returns true. */
+        /**
+         * The message must wait for others that are handled out of order; the last {@link #end} of them returns true.
+         */
         NOT_YET
     }
 
@@ -262,7 +264,7 @@ public final class Delivery {
         return depth;
     }
 
-    /** Whether a handler waits for it, or for one that must come after it. */
+    /** Whether a handler waits for this message, or for a message that must come after it. */
     boolean isAwaited() {
         return awaitedByHandler;
     }
@@ -271,7 +273,7 @@ public final class Delivery {
         awaitedByHandler = true;
     }
 
-    /** It must not be handled out of order before the other one is finished; null if there is none. */
+    /** This message must not be handled out of order before {@code other} is finished; null for no such message. */
     void runAfter(@Nullable Delivery other) {
         if (other != null && other.successor == null) {
             predecessor = other;
@@ -284,7 +286,7 @@ public final class Delivery {
         return predecessor;
     }
 
-    /** It is finished: returns the one that had to wait for it, if any. */
+    /** This message is finished: returns the message that had to wait for it, if any. */
     @Nullable
     Delivery unlinkSuccessor() {
         Delivery next = successor;

@@ -204,7 +204,8 @@ public final class Exchange {
     private @Nullable Conversation accept(PeerSession session, MessageFrame frame) {
         int lane = Conversation.lane(frame.address(), ports.lanes());
         if (stopped) {
-            // This exchange would not learn when its handler ends, and the memory would stay reserved after a restart.
+            // This exchange would not learn when the handler ends, and the memory of the message would stay reserved
+            // after a restart.
             ackingSender.refuse(session.node, lane, frame, MessagingFailure.UNREACHABLE, "that node is stopping");
             return null;
         }

@@ -8,7 +8,10 @@ public enum ExchangeTimer implements ProtocolTimer {
     DEADLINES,
     /** Time to acknowledge what was received, if no other frame has done so. */
     ACKNOWLEDGE,
-    /** The same, at the end of the current loop iteration, for frames whose acknowledgement the peer waits for. */
+    /**
+     * Time to acknowledge, at the end of the current loop iteration, the frames whose acknowledgement the peer waits
+     * for.
+     */
     ACKNOWLEDGE_NOW,
     /** Time to see whether there is memory for messages that were dropped. */
     MEMORY,

@@ -36,7 +36,7 @@ final class MemoryBackpressure {
     /** What a conversation needs to resume. */
     private static final class RetransmitState {
 
-        /** How much memory, in bytes. */
+        /** How much memory the retransmitted messages need, in bytes. */
         final long memory;
 
         /** How often retransmission was requested. */
@@ -74,11 +74,11 @@ final class MemoryBackpressure {
         conversation.receiveWindow.drop();
         RetransmitState before = waiting.get(conversation);
         if (before != null && before.requests > 0) {
-            // It was served, so it moves to the tail. Otherwise its messages came over another link; it keeps its
-            // place.
+            // The conversation has had its retransmission, so it moves to the tail. Without a request, its messages
+            // came over another link, and it keeps its place.
             waiting.remove(conversation);
         }
-        // What was sent after it is retransmitted as well.
+        // The messages sent after the dropped one are retransmitted as well.
         waiting.put(conversation, new RetransmitState(Math.max(memory, SendWindow.WINDOW_BYTES)));
         timers.schedule(ExchangeTimer.MEMORY, PERIOD_MILLIS);
     }

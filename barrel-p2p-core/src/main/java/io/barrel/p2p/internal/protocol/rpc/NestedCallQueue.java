@@ -27,7 +27,7 @@ final class NestedCallQueue {
     void add(Delivery delivery, @Nullable Delivery predecessor) {
         delivery.runAfter(predecessor);
         if (delivery.message().wantsReply()) {
-            // A handler waits for it, and therefore for those before it.
+            // A handler waits for this message, and therefore for its predecessors.
             for (Delivery next = delivery; next != null && !next.isAwaited(); next = next.predecessor()) {
                 next.markAwaited();
                 if (next.predecessor() == null) {

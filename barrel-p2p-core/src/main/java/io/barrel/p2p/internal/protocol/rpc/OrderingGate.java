@@ -46,7 +46,7 @@ final class OrderingGate {
      * {@link #begin} then says when the batch resumes.
      */
     synchronized boolean canContinue(Delivery batch) {
-        // The message before it has ended.
+        // The previous message of the batch has ended.
         batch.clearCurrent();
         if (outOfOrder.isEmpty()) {
             return true;

@@ -174,8 +174,8 @@ public class OutboundCall {
     }
 
     /**
-     * Whether it must be handled after one that was sent earlier, because the same handler or handlers in the same
-     * order sent both.
+     * Whether this call must be handled after an earlier one, because the same handler sent both, or handlers that run
+     * in order did.
      */
     boolean follows(OutboundCall earlier) {
         return depth > 0 && depth == earlier.depth && origin == earlier.origin;

@@ -41,7 +41,7 @@ final class PeerSession {
     private final MemoryBudget budget;
     private long memory;
 
-    /** Since when it cannot be reached; 0 if it can, or if that was not tried. */
+    /** Since when the peer cannot be reached; 0 if it can, or if that was not tried. */
     private long unreachableSince;
 
     PeerSession(NodeId node, MemoryBudget budget) {
@@ -49,12 +49,15 @@ final class PeerSession {
         this.budget = budget;
     }
 
-    /** How much memory its messages take, and the replies to it. */
+    /** How much memory the peer's messages and the replies to them take. */
     long memory() {
         return memory;
     }
 
-    /** Whether that much memory can be reserved for its messages. Headroom is left for replies, which free others. */
+    /**
+     * Whether that much memory can be reserved for the peer's messages. Headroom is left for replies, which free other
+     * memory.
+     */
     boolean canReserve(long size) {
         return budget.isFairShare(memory + size) && budget.used() + size <= budget.max() - budget.max() / 4;
     }
@@ -109,24 +112,24 @@ final class PeerSession {
         queues.clear();
     }
 
-    /** It could not be reached. */
+    /** The peer could not be reached. */
     void markUnreachable(long now) {
         unreachableSince = unreachableSince == 0 ? Math.max(1, now) : unreachableSince;
     }
 
-    /** Whether it cannot be reached, and replies are kept for it. */
+    /** Whether the peer cannot be reached, and replies are kept for it. */
     boolean hasUndeliverableReplies() {
         return unreachableSince != 0
                 && serverConversations.values().stream()
                         .anyMatch(conversation -> conversation.sendWindow.hasUndeliveredPayload());
     }
 
-    /** Whether it could not be reached for some time. */
+    /** Whether the peer could not be reached for some time. */
     boolean isGraceExpired(long now) {
         return unreachableSince != 0 && now - unreachableSince >= UNREACHABLE_GRACE_MILLIS;
     }
 
-    /** Whether it has been unreachable for so long that it will not retransmit any request. */
+    /** Whether the peer has been unreachable for so long that it will not retransmit any request. */
     boolean isRetentionExpired(long now) {
         return unreachableSince != 0 && now - unreachableSince > IDLE_RETENTION_MILLIS;
     }
@@ -137,7 +140,8 @@ final class PeerSession {
                 conversation -> conversation.isIdle() && now - conversation.lastUsed > IDLE_RETENTION_MILLIS;
         clientConversations.values().removeIf(expired);
         serverConversations.values().removeIf(expired);
-        // A handler may still be running for it. Its memory must be released if this node stops first.
+        // A handler may still be running for this peer. The memory of its message must be released if this node stops
+        // first.
         return !linked && memory == 0 && clientConversations.isEmpty() && serverConversations.isEmpty();
     }
 }

@@ -24,7 +24,7 @@ final class ReceiveWindow {
      */
     private final Deque<Long> rejected = new ArrayDeque<>();
 
-    /** How many of them are finished, but come after others that are not. */
+    /** How many messages in {@link #unconsumed} are finished, but come after others that are not. */
     private int consumedOutOfOrder;
 
     /** Whether messages were dropped for lack of memory. Their retransmission is requested. */
@@ -60,7 +60,7 @@ final class ReceiveWindow {
             throw new MalformedInputException("message " + number + " came after " + received);
         }
         if (number <= received) {
-            // It was retransmitted, because an acknowledgement was lost.
+            // The message was retransmitted, because an acknowledgement was lost.
             ackSentReceived = 0;
             return false;
         }
@@ -171,7 +171,7 @@ final class ReceiveWindow {
         }
     }
 
-    /** The peer will get no replies and failures but those to these messages. */
+    /** Forgets the rejected messages except {@code numbers}, because the peer will get no failure for the others. */
     void retainRejected(Set<Long> numbers) {
         rejected.retainAll(numbers);
     }

@@ -32,10 +32,10 @@ final class SendWindow {
     private final Deque<OutboundMessage> queue = new ArrayDeque<>();
     private final Deque<OutboundMessage> inFlight = new ArrayDeque<>();
 
-    /** Those in flight that the peer has not acknowledged. */
+    /** The messages in flight that the peer has not acknowledged. */
     private final Deque<OutboundMessage> unacked = new ArrayDeque<>();
 
-    /** Those to retransmit. Some of them may have been acknowledged meanwhile. */
+    /** The messages to retransmit. Some of them may have been acknowledged meanwhile. */
     private final Deque<OutboundMessage> retransmitQueue = new ArrayDeque<>();
 
     /** How many of the unacknowledged ones want no reply. */

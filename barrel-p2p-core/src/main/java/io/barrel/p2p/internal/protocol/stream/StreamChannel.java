@@ -29,7 +29,7 @@ public interface StreamChannel {
         return write(content);
     }
 
-    /** As {@link #read}, for a caller as that of {@link #writeDirect}. */
+    /** As {@link #read}, for a caller that only blocks on the future: see {@link #writeDirect}. */
     default CompletableFuture<List<ByteBuffer>> readDirect() {
         return read();
     }

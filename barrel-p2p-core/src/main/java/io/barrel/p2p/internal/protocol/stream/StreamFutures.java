@@ -24,7 +24,7 @@ public final class StreamFutures {
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             if (cause instanceof StreamException failure) {
-                // Another one for each thread, with its own stack trace.
+                // Each thread gets a copy of the exception, with its own stack trace.
                 throw copyOf(failure);
             }
             throw new IOException(cause.getMessage(), cause);

@@ -75,11 +75,11 @@ final class StreamReceiveBuffer {
             add(content);
             bytes = end;
         } else {
-            // The peer may not know that it has arrived.
+            // The peer may not know that these bytes have arrived.
             ackDue = true;
         }
         ended |= data.last() && end == bytes;
-        // Otherwise the path is the limit, and a larger window would not help.
+        // Whether unread bytes limit the peer. If not, the path is the limit, and a larger window would not help.
         boolean unread = consumed + window < bytes + credit.bytes();
         credit.onArrived(bytes, data.more(), unread, now);
         starved |= data.more() && unread;

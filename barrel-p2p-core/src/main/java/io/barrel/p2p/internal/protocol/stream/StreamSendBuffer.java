@@ -23,7 +23,7 @@ final class StreamSendBuffer {
     /** Below this window, frames are split to what may be sent: with a larger one a full frame soon fits. */
     private static final int SMALL_WINDOW_BYTES = 4 * StreamChunk.MAX_BYTES;
 
-    /** The min size to which they are split. */
+    /** The min size to which frames are split. */
     private static final int MIN_SPLIT_BYTES = 2 << 10;
 
     private final BufferBudget budget;

@@ -122,7 +122,7 @@ public final class StreamState {
      */
     public void close() {
         if (in.isRead() && out.written() == 0) {
-            // It only wanted to read.
+            // The application only wanted to read.
             finish();
         }
         if (out.isFinished()) {
@@ -189,7 +189,8 @@ public final class StreamState {
         }
         if (!in.hasBytes()) {
             if (in.isReadable()) {
-                // Only the end is left. The other end may wait for this in turn, so this does not wait for it.
+                // Only the end of the stream is left. It is taken without waiting for the peer to read everything,
+                // because the peer may be waiting for this side in turn.
                 in.take();
             }
         } else if (out.isRead()) {
@@ -234,7 +235,7 @@ public final class StreamState {
             return StreamFrameCodec.encode(new StreamFrame.Reset(key.id(), key.opener(), end.failure(), end.code()));
         }
         if (!accepted || !in.isAckDue()) {
-            // Before it has accepted the stream, the peer may not know it.
+            // Until the peer has accepted the stream, it may not know the stream.
             return null;
         }
         lastAckAt = now;

@@ -111,7 +111,7 @@ final class MemberStore {
         replica.install(entries);
     }
 
-    /** Whether an incarnation of a member has ended if the member has the other one. */
+    /** Whether {@code incarnation} of a member has ended, given that the member has the incarnation {@code other}. */
     boolean isFormer(long incarnation, long other) {
         return policy.isFormer(incarnation, other);
     }

@@ -58,7 +58,7 @@ final class MemberViewUpdater {
         }
     }
 
-    /** A member is accused again, so that an earlier suspicion was unfounded does not count any more. */
+    /** A member is accused again, which ends the override that showed it alive after an unfounded suspicion. */
     void onAccusedAgain(MemberEntry accusation) {
         if (isOverriddenAs(accusation.node(), MemberStatus.ALIVE)) {
             setOverride(accusation);

@@ -14,7 +14,7 @@ final class OpenSuspicion {
     private final @Nullable MemberEntry before;
     private final long since;
     private final Set<NodeId> accusers = new LinkedHashSet<>();
-    /** The accusers that found its port closed. */
+    /** The accusers that found the suspect's port closed. */
     private final Set<NodeId> witnesses = new HashSet<>();
 
     private long witnessedAt;
@@ -32,12 +32,12 @@ final class OpenSuspicion {
         this.shortenedAt = now;
     }
 
-    /** The entry that began it. */
+    /** The entry that began this suspicion. */
     MemberEntry suspect() {
         return suspect;
     }
 
-    /** The entry that the replica had when it began; null if it had none. */
+    /** The entry that the replica had when this suspicion began; null if it had none. */
     @Nullable
     MemberEntry before() {
         return before;
@@ -64,12 +64,12 @@ final class OpenSuspicion {
         return fresh || freshWitness;
     }
 
-    /** Whether that accuser found its port closed. */
+    /** Whether that accuser found the suspect's port closed. */
     boolean foundPortClosed(NodeId accuser) {
         return witnesses.contains(accuser);
     }
 
-    /** Whether enough accusers found its port closed, and no node has vouched for it. */
+    /** Whether enough accusers found the suspect's port closed, and no node has vouched for the suspect. */
     boolean isPortClosed() {
         return !vouchedFor && witnesses.size() >= SuspicionTimeouts.CLOSED_PORT_ACCUSERS;
     }

@@ -96,8 +96,8 @@ final class RosterPolicy implements ReplicaPolicy {
     }
 
     /**
-     * Whether an incarnation of a member has ended if the member has the other one: that is the later, or the only one
-     * that is not from the future.
+     * Whether {@code incarnation} of a member has ended, given that the member has the incarnation {@code other}. It
+     * has if {@code other} is later, or is the only one of the two that is not from the future.
      */
     boolean isFormer(long incarnation, long other) {
         boolean ahead = isAhead(incarnation);

@@ -137,7 +137,10 @@ public final class RosterView implements Roster {
         return member;
     }
 
-    /** It is published before it is filled, so that a change either replaces it or is in it. */
+    /**
+     * The cache of decoded members. It is published before it is filled, so that it cannot miss a change: the change
+     * either replaces the cache or is in it.
+     */
     private Decoded decoded() {
         Decoded known = decoded.get();
         if (known == null) {

@@ -48,7 +48,7 @@ final class SuspicionProtocol {
     void accuse(NodeId node, SuspicionReason reason, boolean portClosed, long now) {
         MemberEntry held = store.member(node);
         if (held == null || held.status() == MemberStatus.DEAD || held.status() == MemberStatus.LEFT) {
-            // Known to be gone: nothing else is to be presumed of it.
+            // The member is known to be gone, so no local override applies to it.
             members.clearOverride(node, store.entryOf(node));
             return;
         }
@@ -166,7 +166,7 @@ final class SuspicionProtocol {
 
     private void suspectLocally(MemberEntry suspect) {
         if (context.view().isDead(suspect.node())) {
-            // It was presumed dead in an earlier isolation, and has not answered since.
+            // The member was presumed dead in an earlier isolation, and has not answered since.
             return;
         }
         members.setOverride(suspect);
@@ -185,11 +185,11 @@ final class SuspicionProtocol {
         MemberEntry override = members.overrideOf(node);
         if (override != null && override.status() != MemberStatus.ALIVE) {
             members.clearOverride(node, store.entryOf(node));
-            // Its entry may have been withheld from the neighbours.
+            // The member's entry may have been withheld from the neighbours.
             store.syncSoon();
             MemberEntry held = store.member(node);
             if (held != null) {
-                // While it was presumed dead, suspicions of other nodes were ignored.
+                // While the member was presumed dead, the suspicions that other nodes raised were ignored.
                 onEntryChanged(held, now);
             }
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SuspicionTimeouts {
 
-    /** With this many accusers or more it is as short as possible. */
+    /** With this many accusers or more, a suspicion is as short as possible. */
     static final int MAX_CONFIRMATIONS = 3;
 
     /** So many accusers must find a member's port closed: a firewall between two nodes makes only one find that. */

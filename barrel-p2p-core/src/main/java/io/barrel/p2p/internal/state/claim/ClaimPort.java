@@ -14,7 +14,7 @@ public interface ClaimPort extends StateGateway {
     /** The node's time of day, in milliseconds since 1970. */
     long wallMillis();
 
-    /** The same, as precisely as the wall clock tells it. */
+    /** As {@link #wallMillis}, as precisely as the wall clock tells the time. */
     default Instant wallTime() {
         return Instant.ofEpochMilli(wallMillis());
     }

@@ -213,7 +213,10 @@ public final class ClaimReplica extends OwnedState {
         return leasing == Leasing.SEAT || (leasing == Leasing.WORK && startupGate.linkedSince() <= now());
     }
 
-    /** Jobs, reminders and locks decide this for each run. */
+    /**
+     * Whether this node leaves an election or a shard group without a lease to a node that is no member. Jobs,
+     * reminders and locks decide this for each run.
+     */
     private boolean isLeftToNonMember(String name, Participation participation) {
         return defersWork
                 && !participation.isExclusive()
@@ -327,7 +330,7 @@ public final class ClaimReplica extends OwnedState {
                 || input instanceof ReplicaInput.Received
                 || input instanceof ReplicaInput.RewriteAll
                 || input instanceof ReplicaInput.TimerFired) {
-            // The replica has handled these already.
+            // The replica has handled these inputs already.
         } else {
             throw new UnhandledCaseException(input);
         }

@@ -4,5 +4,7 @@ import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** This node takes part in a group exclusively, and that other one does not. Null once that has ended. */
+/**
+ * This node takes part in a group exclusively, and {@code bestEffort} does not. That node is null once this has ended.
+ */
 public record MixedGuarantees(String group, @Nullable NodeId bestEffort) implements StateNotice {}

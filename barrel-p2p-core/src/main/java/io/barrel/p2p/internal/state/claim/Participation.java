@@ -259,7 +259,8 @@ final class Participation {
         if (!knownParticipants.containsAll(candidates.keySet())) {
             candidateAddedAt = now;
         }
-        // Another participant that becomes eligible waits itself, so only this node is new again when it does.
+        // Another participant that becomes eligible does its own waiting, so only this node counts as a new candidate
+        // when it becomes eligible again.
         knownParticipants = new HashSet<>(known.present().keySet());
         if (!candidates.containsKey(self)) {
             knownParticipants.remove(self);

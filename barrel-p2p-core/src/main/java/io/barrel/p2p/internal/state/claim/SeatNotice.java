@@ -22,9 +22,9 @@ public sealed interface SeatNotice extends StateNotice {
     /** This node may do the work from now on. */
     record Granted(String group, int seat, Fence fence) implements SeatNotice {}
 
-    /** Another node is to have it. The application finishes, then sends {@link ClaimCommand.ReleasedAll}. */
+    /** Another node is to have the seat. The application finishes, then sends {@link ClaimCommand.ReleasedAll}. */
     record Releasing(String group, int seat, Fence fence) implements SeatNotice {}
 
-    /** This node no longer has it. */
+    /** This node no longer has the seat. */
     record Lost(String group, int seat, Fence fence, LossReason reason) implements SeatNotice {}
 }

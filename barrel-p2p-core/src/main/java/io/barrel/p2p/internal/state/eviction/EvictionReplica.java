@@ -209,7 +209,7 @@ public final class EvictionReplica implements ReplicatedState {
         boolean isFull = replica.size() >= maxEntries && held(eviction) == null;
         Eviction sent = isFull ? Eviction.ofAll(eviction.cache()) : eviction;
         ReplicaEntry before = held(sent);
-        // Some nodes may not have the entry yet that this one replaces. They must still evict all that it listed.
+        // Some nodes may not have the replaced entry yet. If that entry was for all nodes, the new one must be too.
         boolean isForAll = now < forwardedUntil && before != null && ByteString.EMPTY.equals(before.value());
         put(
                 sent,
@@ -263,7 +263,7 @@ public final class EvictionReplica implements ReplicatedState {
                 received.add(new Eviction(named.cache(), key, value.unless()));
             }
         } catch (MalformedInputException e) {
-            // The replica refuses it, and reports that.
+            // The replica refuses the malformed entry, and reports that.
         }
     }
 
@@ -274,7 +274,7 @@ public final class EvictionReplica implements ReplicatedState {
                 onEntry(entry);
             }
         } else if (output instanceof ReplicaOutput.Broadcast) {
-            // It is sent together with others: see write.
+            // The entry is broadcast in a batch with others: see put.
         } else if (output instanceof StateOutput stateOutput) {
             effects.emit(stateOutput);
         } else if (output instanceof ReplicaOutput.Refused refused) {

@@ -63,7 +63,7 @@ public record JobOperations(StatePorts ports, ScheduleEntryTable table, ClaimVie
             if (!paused
                     && occurrence.scheduledFor() != 0
                     && occurrence.scheduledFor() - now < TickPlan.MIN_INTERVAL_MILLIS) {
-                // That tick is the run: two occurrences cannot be so close.
+                // The next tick serves as the requested run, because two occurrences cannot be so close.
                 return CommandResult.DONE;
             }
             JobRun last = state.last();

@@ -307,7 +307,7 @@ public final class JobScheduler {
         JobStandby standby = job.standby == null ? new JobStandby(ports) : job.standby;
         job.standby = standby;
         if (standby.hasExpired(claims.group(NAMES.group(job.name)).participants(), now) && table.isSynchronized()) {
-            // A node that is no member shows only by the lease that it has the job.
+            // Only the lease shows whether a node that is no member has the job.
             job.runsNext = ports.alwaysLeased();
             if (!job.runsNext || !job.lacksLease) {
                 redeclare(job, state, standby.resumesFrom(state));

@@ -147,7 +147,7 @@ public final class JobScopes {
         Scope writerScope = writerScope(other);
         NodeId runner = runner(other);
         if (runner != null && !runner.equals(writer) && !runner.equals(ports.self()) && !isParticipant(job, runner)) {
-            // It may belong to another application, and then this node would never learn of the end of its run.
+            // The runner may belong to another application, and then this node would never learn of the end of its run.
             return local != null && runner.equals(runner(local)) && scope.shares(writerScope);
         }
         return scope.shares(writerScope)
@@ -171,7 +171,7 @@ public final class JobScopes {
             copy(local, other.key());
             return;
         }
-        // Another application has written it since. It stays theirs, and they run the occurrence.
+        // Another application has written the entry since. It keeps the entry, and its nodes run the occurrence.
         ScheduleEntry entry = ScheduleCodec.decode(other);
         JobState state = entry.state();
         RunOwner runner = state == null ? null : state.runner();
@@ -193,7 +193,9 @@ public final class JobScopes {
                 && isShared(job, unscoped, local);
     }
 
-    /** Otherwise nodes without a scope would report for a week that no node has the job. */
+    /**
+     * Lets the entry without a scope expire, or nodes without a scope would report for a week that no node has the job.
+     */
     private void expire(String job, ReplicaEntry local) {
         ReplicaEntry later = nextStep(JobScopeCodec.withScope(local, local.key(), scope));
         writes.accept(later);

@@ -22,13 +22,16 @@ final class LocalJob extends LocalTask {
     @Nullable
     JobStandby standby;
 
-    /** Whether the client was told to keep that lease. */
+    /** Whether the client was told to keep the lease of the job. */
     boolean leaseWanted;
 
     /** Whether the initial delay lasts. */
     boolean delayed;
 
-    /** When it ends, by the monotonic and the wall clock. The earlier counts: a test kit sets only the latter. */
+    /**
+     * When the initial delay ends, by the monotonic and the wall clock. The earlier counts: a test kit sets only the
+     * wall clock.
+     */
     long readyAt;
 
     long readyAtWall;

@@ -347,7 +347,7 @@ public final class MapsReplica extends LwwState implements DurableState {
                 || input instanceof StateInput.Execute
                 || input instanceof StateInput.Notified
                 || input instanceof StateInput.KeepTombstones) {
-            // The map has handled them.
+            // The map has handled these inputs.
         } else {
             throw new UnhandledCaseException(input);
         }

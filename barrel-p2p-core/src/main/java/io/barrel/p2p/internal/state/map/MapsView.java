@@ -116,7 +116,7 @@ public final class MapsView {
         return keys(map).size();
     }
 
-    /** The size of a map when these writes, of which any may have been applied, all are. */
+    /** The size that a map has once all pending writes are applied. Some of them may be applied already. */
     public synchronized int size(String map, PendingWrites.Snapshot<ByteString, ByteString> pending) {
         Set<ByteString> keys = pending.clear() ? Set.of() : keys(map);
         int size = keys.size();

@@ -67,7 +67,7 @@ public sealed interface ReminderCommand extends StateCommand {
 
     @Override
     default boolean isMandatory() {
-        // The outcome of the others is reported to the application.
+        // The outcome of these four commands is reported to the application, so they may be refused.
         return !(this instanceof Set || this instanceof Cancel || this instanceof FireNow || this instanceof Interrupt);
     }
 }

@@ -174,7 +174,7 @@ public final class ReminderScheduler {
         JobState state = entry.state();
         pending += pendingCount(state) - pendingCount(before);
         topic.onStateReplaced(entry.name(), before, state);
-        // Also if this node wrote it: it may have prepared the entry before the progress.
+        // Progress is restored even if this node wrote the entry, which it may have prepared before the progress.
         if (before != null && state != null && entry.step() == 0) {
             JobState further = Redefinition.restoredReminder(before, state);
             if (further != null) {
@@ -226,7 +226,7 @@ public final class ReminderScheduler {
         for (ReminderTopic topic : topics.values()) {
             touch(topic);
             if (setBack) {
-                // Other nodes have refused these.
+                // Other nodes have refused the entries from the future.
                 for (ScheduleEntry entry : topic.entries().futureDatedEntries()) {
                     JobState state = entry.state();
                     if (state != null) {

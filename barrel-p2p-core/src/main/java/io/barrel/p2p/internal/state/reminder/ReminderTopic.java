@@ -487,7 +487,7 @@ public final class ReminderTopic {
         return isLeased() ? Math.min(next, now + LEASE_REVIEW_MILLIS) : next;
     }
 
-    /** The same by the wall clock: when the next reminder is due. */
+    /** When the next reminder is due, by the wall clock. */
     long nextDueWall() {
         return upcoming.nextDeadline();
     }

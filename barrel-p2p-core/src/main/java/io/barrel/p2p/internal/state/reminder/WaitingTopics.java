@@ -18,7 +18,7 @@ final class WaitingTopics {
 
     private final RunQuotas quotas;
 
-    /** Those whose runs have a limit besides the threads, and the others. */
+    /** The waiting topics whose runs have a limit besides the threads, and those without one. */
     private final NavigableMap<String, ReminderTopic> limited = new TreeMap<>();
 
     private final NavigableMap<String, ReminderTopic> unlimited = new TreeMap<>();

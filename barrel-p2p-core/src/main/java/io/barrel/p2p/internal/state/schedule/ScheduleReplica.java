@@ -218,7 +218,7 @@ public final class ScheduleReplica implements DurableState {
             throw new UnhandledCaseException(input);
         }
         if (suspended != (sync().phase() == SyncView.Phase.FULL)) {
-            // Otherwise it would keep seats whose jobs and reminders it never runs.
+            // A full replica suspends this node, or it would keep seats whose jobs and reminders it never runs.
             suspended = !suspended;
             scheduler.suspend(suspended).forEach(changed::addInBulk);
             reminders.suspend(suspended);
@@ -453,7 +453,7 @@ public final class ScheduleReplica implements DurableState {
         boolean isJob = entry.topic().equals(ScheduleCodec.JOBS);
         String name = isJob ? JobScopes.job(entry.name()) : entry.name();
         if (isJob ? !JobScheduler.NAMES.isValid(name) : !ReminderNames.areValid(entry.topic(), name)) {
-            // Only kept for nodes to which it means something.
+            // The entry is only kept for nodes that understand its name.
             return;
         }
         if (!isJob) {

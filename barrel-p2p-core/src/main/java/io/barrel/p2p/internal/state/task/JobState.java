@@ -187,7 +187,7 @@ public record JobState(
                 && !isTooLate(last.scheduledFor().toEpochMilli(), now)) {
             next = OccurrenceState.of(last.scheduledFor().toEpochMilli(), occurrence.scheduledFor(), 0);
         } else if (definition.recurrence().isEmpty()) {
-            // It keeps its scheduled time, so that it has the same id if it also fires at that moment.
+            // The occurrence keeps its scheduled time, so that it has the same id if it also fires at that moment.
             boolean isLate = occurrence.scheduledFor() == 0 || isTooLate(occurrence.scheduledFor(), now);
             next = OccurrenceState.of(isLate ? now : occurrence.scheduledFor(), 0, occurrence.missed());
         } else {

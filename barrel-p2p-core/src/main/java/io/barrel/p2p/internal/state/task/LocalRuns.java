@@ -75,7 +75,7 @@ public final class LocalRuns {
         return isFit() && (!quotas.limited.areAllAbandoned() || !isLimited(job));
     }
 
-    /** The same for all reminders of the topic, whose concurrency limit abandoned runs can use up too. */
+    /** As {@link #isFitFor}, for all reminders of the topic, whose concurrency limit abandoned runs can use up too. */
     public boolean isFit() {
         return abandoned < concurrency && (!quotas.limited.areAllAbandoned() || !isTopicLimited());
     }

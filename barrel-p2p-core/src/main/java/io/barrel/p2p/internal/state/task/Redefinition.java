@@ -23,7 +23,7 @@ public final class Redefinition {
                 : state.occurrence().scheduledFor();
         PreviousRecurrence open = control.previousRecurrence();
         if (open != null && (first == 0 || first <= open.until())) {
-            // It has changed twice before any node caught up.
+            // The recurrence has changed twice before any node caught up.
             open = new PreviousRecurrence(open.text(), open.first(), now);
         } else {
             open = first != 0 && first <= now ? new PreviousRecurrence(former, first, now) : null;
@@ -96,7 +96,7 @@ public final class Redefinition {
         return skips || isFurther(before, after) ? before.with(after.definition()) : null;
     }
 
-    /** The same for a job, whose new revision is a definition or a command of an operator. */
+    /** As {@link #restoredReminder}, for a job, whose new revision is a definition or a command of an operator. */
     public static @Nullable JobState restoredJob(JobState before, JobState after, long now) {
         if (!isFurther(before, after)) {
             return null;

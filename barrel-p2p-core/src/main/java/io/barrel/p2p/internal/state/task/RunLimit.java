@@ -13,7 +13,7 @@ public record RunLimit(Set<String> jobs, Set<String> topics, int max) {
 
     public static final RunLimit NONE = new RunLimit(Set.of(), Set.of(), 0);
 
-    /** What to do if runs wait too long for it. */
+    /** What an operator can do if runs wait too long for the limit. */
     public static final String FIX =
             "Raise barrel.p2p.jdbc.exactly-once.max-concurrent-runs, and the pool size with it.";
 
@@ -22,7 +22,7 @@ public record RunLimit(Set<String> jobs, Set<String> topics, int max) {
         topics = Set.copyOf(topics);
     }
 
-    /** As {@link ThreadQuota} counts them. */
+    /** How many users share the limit, as {@link ThreadQuota} counts them. */
     int users() {
         return topics.size() + (jobs.isEmpty() ? 0 : 1);
     }

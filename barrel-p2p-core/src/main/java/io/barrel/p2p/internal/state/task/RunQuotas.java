@@ -8,7 +8,7 @@ public final class RunQuotas {
 
     final ThreadQuota threads;
 
-    /** Those of the threads that are in runs with a {@link #limit}. */
+    /** The quota of the threads that are in runs with a {@link #limit}. */
     final ThreadQuota limited = new ThreadQuota(0);
 
     /** The topics that hold a thread, and {@link ScheduleCodec#JOBS} if the jobs do. */
@@ -47,7 +47,7 @@ public final class RunQuotas {
         return threads.free();
     }
 
-    /** How many of them may be used for runs with the {@link RunLimit}. */
+    /** How many free threads may be used for runs with the {@link RunLimit}. */
     public int freeBelowLimit() {
         return Math.min(threads.free(), limited.free());
     }

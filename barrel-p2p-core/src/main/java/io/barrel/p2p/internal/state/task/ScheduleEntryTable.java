@@ -90,7 +90,7 @@ public final class ScheduleEntryTable {
         return before == null ? null : before.state();
     }
 
-    /** The later of two, but not one from the future: the clock that wrote it was ahead. */
+    /** The later of two finished ticks, but not one from the future: the clock that wrote it was ahead. */
     private FinishedTick later(FinishedTick before, FinishedTick now) {
         boolean ahead = before.tick() > wall() + maxSkewMillis;
         return ahead || before.revision() != now.revision() || before.tick() < now.tick() ? now : before;

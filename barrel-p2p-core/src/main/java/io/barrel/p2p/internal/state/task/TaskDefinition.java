@@ -68,7 +68,7 @@ public record TaskDefinition(
         return new TaskDefinition(recurrence, missed, notLaterMillis, attempts, payload, millis);
     }
 
-    /** The same as options. */
+    /** This definition as {@link JobOptions}. */
     public JobOptions options() {
         return JobOptions.builder()
                 .missed(missed)

@@ -37,7 +37,7 @@ public final class TaskRunner {
     private final Consumer<StateOutput> outputs;
     private final WaitingTasks waiting;
 
-    /** The tasks that have left that queue, or found it empty, and have not begun yet. */
+    /** The tasks that have left {@link #waiting}, or found it empty, and have not begun yet. */
     private final Set<String> admitted = new HashSet<>();
 
     private long incarnation;
@@ -183,7 +183,7 @@ public final class TaskRunner {
         return waiting.limitedSince();
     }
 
-    /** The same, but only while that limit holds the task up. */
+    /** As {@link #limitedSince}, but only while the {@link RunLimit} holds the task up. */
     public long heldUpSince() {
         return runs.isAtLimit() ? limitedSince() : Long.MAX_VALUE;
     }

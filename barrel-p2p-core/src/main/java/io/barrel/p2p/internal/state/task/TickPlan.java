@@ -96,7 +96,9 @@ public record TickPlan(long previous, long run, long following, int missed) {
                 : plan;
     }
 
-    /** Whether it leaves out a tick that could still have run at that time, but is now superseded or too late. */
+    /**
+     * Whether the plan leaves out a tick that could still have run at {@code time}, but is now superseded or too late.
+     */
     boolean hasMissedSince(long time, TaskDefinition task, long now) {
         long maxLateness = maxLateness(task.notLaterMillis(), task.missed());
         return missed > 0 && time - previous <= maxLateness && (run > time || now - previous > maxLateness);

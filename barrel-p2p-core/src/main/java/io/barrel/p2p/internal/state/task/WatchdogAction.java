@@ -13,10 +13,10 @@ public record WatchdogAction(Kind kind, RunResult result, long ranMillis) {
 
     /** The steps, in the order in which they may follow each other. */
     public enum Kind {
-        /** It takes too long, and has no timeout. */
+        /** The run takes too long, and has no timeout. */
         WARN,
         INTERRUPT,
-        /** It ignores its interrupt, and nobody waits for it any longer. */
+        /** The run ignores its interrupt, and nobody waits for it any longer. */
         ABANDON
     }
 }
