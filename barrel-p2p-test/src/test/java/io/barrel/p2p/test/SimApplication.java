@@ -62,6 +62,6 @@ abstract class SimApplication implements ClaimPort {
 
     @Override
     public final boolean isTimeInDoubt() {
-        return isAlive() && cluster.protocols().machine(node).clock().isInDoubt(now());
+        return isAlive() && cluster.protocols().machine(node).clock().isTimeInDoubt(now());
     }
 }

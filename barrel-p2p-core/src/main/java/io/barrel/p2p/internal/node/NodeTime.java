@@ -115,7 +115,7 @@ final class NodeTime {
 
     /** Checks the clock before an input is handled. */
     Change check(ProtocolInput input, long now, NodeClock.Witnesses witnesses) {
-        boolean wasInDoubt = clock.pauses().isInDoubt();
+        boolean wasInDoubt = clock.pauses().isTimeInDoubt();
         stepped = clock.advance(now);
         readHandshake(input);
         readMessage(input);
@@ -123,7 +123,7 @@ final class NodeTime {
             clock.onDatabaseClock(read.wallMillis());
         }
         long step = clock.decide(witnesses);
-        boolean resumed = pauses.poll() != null || wasInDoubt != clock.pauses().isInDoubt();
+        boolean resumed = pauses.poll() != null || wasInDoubt != clock.pauses().isTimeInDoubt();
         ClockSkewReport report = clock.nextReport();
         if (report.subject() != ClockSkewReport.Subject.NONE) {
             effects.onClockSkew(report);

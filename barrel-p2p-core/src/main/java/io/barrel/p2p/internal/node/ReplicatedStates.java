@@ -341,7 +341,7 @@ final class ReplicatedStates {
                 complete(command, CommandResult.DISPLACED);
                 return;
             }
-            if (!refusesWrites && clock.pauses().isInDoubt()) {
+            if (!refusesWrites && clock.pauses().isTimeInDoubt()) {
                 deferred.add(command);
                 return;
             }

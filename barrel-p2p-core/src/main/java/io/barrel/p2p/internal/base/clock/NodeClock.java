@@ -122,9 +122,9 @@ public final class NodeClock {
         return started && isStep(ahead) ? ahead : 0;
     }
 
-    /** As {@link PauseDetector#isInDoubt}, but also if the loop has not seen a step yet. Any thread. */
-    public boolean isInDoubt(long when) {
-        return started && (isStep(wallMillis.getAsLong() - when - wallOffset) || pauses.isInDoubt());
+    /** As {@link PauseDetector#isTimeInDoubt}, but also if the loop has not seen a step yet. Any thread. */
+    public boolean isTimeInDoubt(long when) {
+        return started && (isStep(wallMillis.getAsLong() - when - wallOffset) || pauses.isTimeInDoubt());
     }
 
     private boolean isStep(long millis) {
@@ -154,7 +154,7 @@ public final class NodeClock {
             answeredAt = NEVER;
             databaseAgreedAt = NEVER;
             peers.onLocalClockStepped();
-            pauses.setInDoubt(true);
+            pauses.setTimeInDoubt(true);
         }
         wallOffset = offset;
         stepped |= skipped;
@@ -185,7 +185,7 @@ public final class NodeClock {
         boolean wrong = !backed && peers.mayDiffer() && isOutvoted(unconfirmed || witnesses.isJoining());
         status = wrong ? Status.WRONG : !follows && answered ? Status.CONTRADICTED : Status.RIGHT;
         pauses.heartbeat(now, millis());
-        pauses.setInDoubt(!follows && !answered && step > 0);
+        pauses.setTimeInDoubt(!follows && !answered && step > 0);
         return follows && isStep(step) ? step : 0;
     }
 

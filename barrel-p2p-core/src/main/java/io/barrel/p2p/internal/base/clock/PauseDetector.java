@@ -26,7 +26,7 @@ public final class PauseDetector {
     private volatile boolean started;
     private volatile long heartbeatAt;
     private volatile long heartbeatWall;
-    private volatile boolean inDoubt;
+    private volatile boolean timeInDoubt;
     private Listener listener = (now, gapMillis, monotonicMillis) -> {};
 
     /** The last heartbeat before the doubt. If the step is followed, the pause began then. */
@@ -83,7 +83,7 @@ public final class PauseDetector {
 
         /** Whether the loop ran a moment ago, and no pause is suspected or waits to be polled. Any thread. */
         public boolean isFresh(long now, long wallMillis) {
-            return gap(now, wallMillis) < minMillis && !inDoubt && pending == null;
+            return gap(now, wallMillis) < minMillis && !timeInDoubt && pending == null;
         }
     }
 
@@ -110,7 +110,7 @@ public final class PauseDetector {
         listener.onHeartbeat(now, gap, started ? now - heartbeatAt : 0);
         for (Watch watch : watches) {
             if (gap >= watch.minMillis) {
-                Pause pause = new Pause(inDoubt ? doubtSince : heartbeatWall, gap, now - heartbeatAt);
+                Pause pause = new Pause(timeInDoubt ? doubtSince : heartbeatWall, gap, now - heartbeatAt);
                 Pause earlier = watch.pending;
                 watch.pending = earlier == null ? pause : earlier.plus(pause);
                 watch.endedAt = now;
@@ -131,12 +131,12 @@ public final class PauseDetector {
     }
 
     /** Whether the wall clock has stepped forward, and it is not known yet whether that was a pause. Any thread. */
-    public boolean isInDoubt() {
-        return inDoubt;
+    public boolean isTimeInDoubt() {
+        return timeInDoubt;
     }
 
-    void setInDoubt(boolean inDoubt) {
-        doubtSince = this.inDoubt ? doubtSince : heartbeatWall;
-        this.inDoubt = inDoubt;
+    void setTimeInDoubt(boolean timeInDoubt) {
+        doubtSince = this.timeInDoubt ? doubtSince : heartbeatWall;
+        this.timeInDoubt = timeInDoubt;
     }
 }

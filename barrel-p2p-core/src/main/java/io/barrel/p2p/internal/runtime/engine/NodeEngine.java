@@ -468,7 +468,7 @@ public final class NodeEngine
 
     @Override
     public boolean isTimeInDoubt() {
-        return driver.clock().isInDoubt(now());
+        return driver.clock().isTimeInDoubt(now());
     }
 
     @Override

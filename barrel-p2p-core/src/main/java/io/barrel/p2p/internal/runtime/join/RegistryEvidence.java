@@ -192,7 +192,7 @@ final class RegistryEvidence {
     }
 
     /** Whether the peer may be running, and may be watching this node's row for proof that this node runs too. */
-    boolean isInDoubt() {
+    boolean mayBeRunning() {
         return row != null && row.ageMillis() < NodeRegistry.FRESH.toMillis() && !isCopy();
     }
 

@@ -172,7 +172,7 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     private boolean mustRenew() {
-        return renewalDue || nonMembers.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+        return renewalDue || nonMembers.values().stream().anyMatch(RegistryEvidence::mayBeRunning);
     }
 
     /** Reports what the rows and the handshakes show now. */
@@ -200,7 +200,7 @@ public final class RegistryMonitor implements RegistryCheck {
 
     private RegistryState state() {
         NodeRegistration ours = unverified().findAny().map(this::registration).orElse(null);
-        boolean listed = nonMembers.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+        boolean listed = nonMembers.values().stream().anyMatch(RegistryEvidence::mayBeRunning);
         if (isExcluded()) {
             return RegistryState.EXCLUDED;
         } else if (ours != null) {

@@ -259,7 +259,7 @@ public final class ClaimReplica extends OwnedState {
             reviewAll();
         }
         if (clockValid
-                == (ports().clockIsWrong().getAsBoolean() || ports().pauses().isInDoubt())) {
+                == (ports().clockIsWrong().getAsBoolean() || ports().pauses().isTimeInDoubt())) {
             clockValid = !clockValid;
             participations.forEach((name, participation) -> {
                 if (!clockValid) {

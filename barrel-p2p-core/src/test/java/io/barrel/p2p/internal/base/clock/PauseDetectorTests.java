@@ -94,6 +94,6 @@ class PauseDetectorTests implements NodeClock.Witnesses {
         inputAfter(1_000);
         peerIsAhead(DAY, Source.REFUSED_HANDSHAKE);
 
-        assertThat(clock.pauses().isInDoubt()).isTrue();
+        assertThat(clock.pauses().isTimeInDoubt()).isTrue();
     }
 }
