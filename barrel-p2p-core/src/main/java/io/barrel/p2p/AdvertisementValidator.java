@@ -70,10 +70,10 @@ final class AdvertisementValidator {
      */
     static void checkMetadata(Map<String, String> metadata) {
         if (Bounds.bytes(metadata) + MAX_PAIR_OVERHEAD * metadata.size() <= Limits.MAX_METADATA) {
-            // It fits whatever is sent with it, and the start of a node need not load the classes that encode it.
+            // Such small metadata always fits into a session, so the start need not load the encoder's classes.
             return;
         }
-        // Every other field that is sent with it has its greatest length.
+        // The worst case: every other field of the session has its greatest length.
         Session largest = new Session(
                 Session.PROTOCOL_VERSION,
                 Session.PROTOCOL_VERSION,

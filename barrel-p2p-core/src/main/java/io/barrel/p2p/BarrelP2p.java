@@ -255,7 +255,7 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * The wait of a new node for its peers; empty unless it lasts only while another instance serves.
+     * The monitor that makes a new node wait for its peers while another instance serves; empty if there is none.
      *
      * @hidden
      */

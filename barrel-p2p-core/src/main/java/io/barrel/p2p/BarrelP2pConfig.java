@@ -430,7 +430,7 @@ public record BarrelP2pConfig(
 
         /** Sets the options of a part, in place of others of that type. */
         public Builder with(PartConfig part) {
-            // A relay is code of the application, so that each may be of a class of its own.
+            // The application implements relays, so their classes differ: all are stored under the interface.
             parts.put(part instanceof DatagramRelay ? DatagramRelay.class : part.getClass(), part);
             return this;
         }

@@ -25,7 +25,7 @@ public final class NodeFailure {
         this.permanent = permanent;
     }
 
-    /** What was thrown; if the restart failed, what that threw. */
+    /** The exception or error that stopped the node; if the restart failed, the one that the restart threw. */
     public Throwable cause() {
         return cause;
     }

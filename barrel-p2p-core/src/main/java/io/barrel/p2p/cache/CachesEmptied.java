@@ -20,7 +20,7 @@ public record CachesEmptied(String cause) implements NodeEvent {
     public static final String APART = "apart";
 
     /**
-     * This node stood still.
+     * This node was paused.
      *
      * @hidden
      */

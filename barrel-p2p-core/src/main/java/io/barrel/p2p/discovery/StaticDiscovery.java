@@ -39,7 +39,7 @@ public final class StaticDiscovery extends GradualDiscovery {
     private final ContactResolver resolver;
     private Set<String> warned = Set.of();
 
-    /** The look-up writes them, and any thread reads them. */
+    /** The contacts that need DNS. The look-up writes the list, and any thread reads it. */
     private volatile List<ContactSpec> names = List.of();
 
     /** A backend for those contacts. */

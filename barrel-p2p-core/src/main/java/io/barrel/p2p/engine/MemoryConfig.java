@@ -23,7 +23,7 @@ public final class MemoryConfig implements PartConfig {
         this.dataPercent = from.dataPercent;
     }
 
-    /** The one among the options of parts; the defaults if there is none. */
+    /** The {@code MemoryConfig} in {@code parts}; the defaults if there is none. */
     public static MemoryConfig of(List<PartConfig> parts) {
         return PartConfigs.find(parts, MemoryConfig.class).orElse(DEFAULT);
     }

@@ -32,7 +32,7 @@ public final class NodeStartException extends RuntimeException {
 
     /** What to do; a sentence. */
     public String remedy() {
-        // Any file, socket or library can fail because of a limit, and its usual advice would then mislead.
+        // A process limit can make any file, socket or library fail, and the usual remedy would then mislead.
         return ProcessLimit.remedy(this).orElse(remedy);
     }
 

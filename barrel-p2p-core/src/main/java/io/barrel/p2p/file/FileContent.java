@@ -5,11 +5,11 @@ import java.io.InputStream;
 
 /**
  * What a file contains. It is read for its checksum, and again to send it; a third time if a resumed transfer has to
- * start over. {@code resource::getInputStream} is one.
+ * start over. For example, {@code resource::getInputStream} implements this interface.
  */
 @FunctionalInterface
 public interface FileContent {
 
-    /** Opens it at its first byte, with the same bytes each time. {@link FileTransfer} closes it. */
+    /** Opens a stream from the first byte, with the same bytes each time. {@link FileTransfer} closes the stream. */
     InputStream open() throws IOException;
 }

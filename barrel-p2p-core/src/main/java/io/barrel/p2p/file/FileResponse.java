@@ -11,7 +11,7 @@ import java.util.Locale;
 enum FileResponse {
     /** Continue; the number is the offset to resume from. */
     CONTINUE(0, FileFailure.UNKNOWN, ""),
-    /** The number is the longest file that it takes. */
+    /** The file is too long; the number is the greatest length that the receiver accepts. */
     TOO_LONG(1, FileFailure.TOO_LARGE, "it accepts files of up to %,d bytes"),
     /** The content has another checksum than was announced. Code 2 is reserved. */
     CHANGED(3, FileFailure.CHECKSUM_MISMATCH, "the checksum does not match: its content changed while it was sent");

@@ -67,7 +67,7 @@ public final class FileTransfer {
         try {
             transfer(to, tag, file, content, progress, true);
         } catch (StreamException e) {
-            // The content may come from another stream.
+            // The content may be read from another peer stream, whose failure is passed on unchanged.
             throw to.equals(e.node()) && tag.equals(e.tag()) ? ResetCode.explain(e, name) : e;
         }
     }

@@ -36,7 +36,10 @@ final class PartialFiles {
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int MAX_INTERRUPTED = 16;
 
-    /** A retry proves a link, over which the receiver learns of the end of the previous attempt in a round trip. */
+    /**
+     * How long a retry waits for the previous attempt to end. The retry proves that there is a link, so the receiver
+     * learns of that end within a round trip.
+     */
     private static final Duration PREVIOUS_ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger log = LoggerFactory.getLogger(PartialFiles.class);
@@ -46,7 +49,7 @@ final class PartialFiles {
     private final Condition receivingEnded = lock.newCondition();
     private final Set<Path> inUse = new HashSet<>();
 
-    /** Those in use whose content is still arriving. */
+    /** The files in use whose content is still arriving. */
     private final Map<Path, Transfer> receiving = new HashMap<>();
 
     private record Transfer(NodeId sender, FileHeader file) {}
@@ -83,7 +86,10 @@ final class PartialFiles {
         }
     }
 
-    /** The sender may notice an interruption first. If the other transfer goes on, it is unrelated and both proceed. */
+    /**
+     * Waits for an earlier transfer of this file, because the sender may notice an interruption first. If that transfer
+     * goes on, it is unrelated and both proceed.
+     */
     private void awaitPreviousAttempt(Transfer transfer) throws InterruptedException {
         long nanos = PREVIOUS_ATTEMPT_TIMEOUT.toNanos();
         while (nanos > 0 && receiving.containsValue(transfer)) {
@@ -149,7 +155,7 @@ final class PartialFiles {
         return found;
     }
 
-    /** Deletes those that have expired, and the oldest if there are too many. */
+    /** Deletes the interrupted files that have expired, and the oldest if there are too many. */
     private void prune(List<Interrupted> interrupted) {
         Instant expired = Instant.now().minus(RETENTION);
         List<Interrupted> newestFirst = interrupted.stream()

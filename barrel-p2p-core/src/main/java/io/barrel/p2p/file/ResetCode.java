@@ -5,7 +5,7 @@ import io.barrel.p2p.stream.StreamException;
 
 /** Reset codes of a failed receiver. Unlike a {@link FileResponse}, a reset reaches a sender still writing. */
 enum ResetCode {
-    /** That of any stream whose handler throws. */
+    /** The code of any stream whose handler throws. */
     UNSPECIFIED(
             PeerStream.FAILED, FileFailure.UNKNOWN, "its handler threw an exception, or it could not store the file"),
     HANDLER(2, FileFailure.HANDLER_FAILED, "its handler threw an exception"),

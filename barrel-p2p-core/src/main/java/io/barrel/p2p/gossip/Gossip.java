@@ -18,7 +18,7 @@ public interface Gossip {
     /** The longest topic, in bytes of UTF-8. */
     int MAX_TOPIC = 255;
 
-    /** The cluster uses topics that begin with this itself. */
+    /** Topics that begin with this prefix are reserved for the cluster itself. */
     String RESERVED_PREFIX = "barrel_p2p:";
 
     /**

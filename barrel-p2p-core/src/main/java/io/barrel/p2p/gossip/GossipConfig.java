@@ -93,7 +93,7 @@ public record GossipConfig(
         return new Builder();
     }
 
-    /** The same with at most so many bytes of broadcasts that are kept, but room for the largest one. */
+    /** A copy whose {@code cacheBytes} is at most {@code most}, but never less than {@code maxBroadcast}. */
     public GossipConfig withinBytes(long most) {
         return new GossipConfig(
                 maxBroadcast,

@@ -6,7 +6,8 @@ import java.time.Duration;
 
 /**
  * Parameters of HyParView. Sizes and walk lengths are those of the DSN 2007 paper (section 5.1: 10,000 nodes, active 5,
- * passive 30, ARWL 6, PRWL 3); times are those of the deployment guide. Created by {@link #builder()}.
+ * passive 30, ARWL 6, PRWL 3); times are those of the Erlang original, which has no rotate or heal period. Created by
+ * {@link #builder()}.
  *
  * @param activeSize bound of the active view, 1 to 64
  * @param passiveSize bound of the passive view, 0 to 4,096

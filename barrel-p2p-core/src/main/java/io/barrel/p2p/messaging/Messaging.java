@@ -28,7 +28,7 @@ public interface Messaging {
     /** The longest timeout of a message. */
     Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
-    /** The cluster uses addresses that begin with this itself. */
+    /** Addresses that begin with this prefix are reserved for the cluster itself. */
     String RESERVED_PREFIX = "barrel_p2p:";
 
     /**

@@ -99,7 +99,7 @@ public final class Occurrence {
     }
 
     /**
-     * The same as that of a reminder that does not repeat.
+     * A copy that is marked as the occurrence of a reminder that does not repeat.
      *
      * @hidden
      */
@@ -109,7 +109,7 @@ public final class Occurrence {
     }
 
     /**
-     * The same with the source of {@link #wasInterrupted}.
+     * A copy with the source of {@link #wasInterrupted}.
      *
      * @hidden
      */
@@ -129,7 +129,7 @@ public final class Occurrence {
     }
 
     /**
-     * Whether it is that of a reminder that does not repeat.
+     * Whether this is the occurrence of a reminder that does not repeat.
      *
      * @hidden
      */

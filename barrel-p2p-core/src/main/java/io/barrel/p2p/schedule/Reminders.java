@@ -55,9 +55,10 @@ public interface Reminders {
     /**
      * Removes a reminder. It no longer fires, whatever the responsible node writes concurrently, and even if this node
      * has not received it yet. A node that does not know the reminder and is not {@linkplain
-     * io.barrel.p2p.store.Synchronization synchronized} waits up to 3 s for that first.
+     * io.barrel.p2p.store.Synchronization synchronized} first waits up to 3 s to become synchronized.
      *
-     * @return completes when that is on the disk of this node, and is being replicated; fails as {@link #schedule}
+     * @return completes when the removal is on the disk of this node, and is being replicated; fails as {@link
+     *     #schedule}
      */
     CompletionStage<Cancelled> cancel(String topic, String name);
 

@@ -46,7 +46,7 @@ public record AuthConfig(
 
     private static final Pattern FINGERPRINT_MARKS = Pattern.compile("^(?i:sha-?256:)|[:\\s]");
 
-    /** The defaults of the deployment guide, with its placeholder cookie. */
+    /** The defaults, with the placeholder cookie. Settings that the Erlang original also has take its defaults. */
     public static final AuthConfig DEFAULT = builder().build();
 
     /**

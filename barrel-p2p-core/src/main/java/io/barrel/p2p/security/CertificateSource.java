@@ -3,8 +3,8 @@ package io.barrel.p2p.security;
 import java.util.function.Consumer;
 
 /**
- * Provides a node's TLS certificate in place of the node's own directory. The certificate is created and renewed there,
- * and the node uses each new one without a restart. Thread-safe.
+ * Provides a node's TLS certificate in place of the node's own directory. The certificate is created and renewed by the
+ * source, and the node uses each new one without a restart. Thread-safe.
  */
 public interface CertificateSource {
 

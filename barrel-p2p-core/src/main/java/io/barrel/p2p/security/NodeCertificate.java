@@ -173,7 +173,7 @@ public final class NodeCertificate {
     }
 
     /**
-     * The two together; null if the key does not belong to the certificate.
+     * Combines a private key and a certificate; null if the key does not belong to the certificate.
      *
      * @hidden
      */

@@ -84,10 +84,11 @@ public interface PeerStream extends AutoCloseable {
     void reset(int code);
 
     /**
-     * Ends the stream. Does not block. If this application has {@linkplain #finish finished} before, the other one
-     * still reads what was written; if this one left something unread, the stream is reset when the other one has read
-     * everything, or nothing for 30 s. Otherwise the stream is reset there with code 0, so that a part is not mistaken
-     * for the whole; but not if this one wrote nothing and read everything. Does nothing after its end.
+     * Ends the stream. Does not block. If this application has {@linkplain #finish finished} before, the other
+     * application still reads what was written; if this application left something unread, the stream is reset when the
+     * other has read everything, or has read nothing for 30 s. If this application has not finished, the stream is
+     * reset at the other end with code 0, so that a part is not mistaken for the whole; but not if this application
+     * wrote nothing and read everything. Does nothing after the stream has ended.
      */
     @Override
     void close();

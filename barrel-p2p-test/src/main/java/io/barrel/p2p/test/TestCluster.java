@@ -128,7 +128,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     abstract void setLoss(double share);
 
-    /** The place is no longer needed. */
+    /** Releases a host that is no longer needed. */
     abstract void releaseHost(TestHost host);
 
     abstract void closeNetwork();

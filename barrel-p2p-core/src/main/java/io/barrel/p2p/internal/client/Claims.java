@@ -165,7 +165,7 @@ public final class Claims implements Capability {
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** Such a command is refused only if the node has left the group, which is what it asks for. */
+    /** Whether a command is refused only if the node has left the group, so that its refusal is harmless. */
     private static boolean isRelease(ClaimCommand command) {
         return command instanceof ClaimCommand.Quit
                 || command instanceof ClaimCommand.Drain

@@ -67,7 +67,7 @@ public final class HandlerRegistry {
     }
 
     private @Nullable MessageHandler find(String address, Predicate<Local> accepts) {
-        // The local one is read first: it is removed after its successor was added.
+        // The local handler is read first, because it is removed only after its successor was added.
         Local local = locals.get(address);
         MessageHandler handler = byAddress.get(address);
         return handler == null && local != null && accepts.test(local) ? local.handler() : handler;

@@ -89,7 +89,7 @@ public final class MessagingClient implements Messaging {
                 : notRunning(to, address, wantsReply);
     }
 
-    /** Logs it only if no reply is wanted: callers that want one check the result. */
+    /** Fails a message because the node is not running. Logs only one-way messages: other callers check the result. */
     private CompletableFuture<ByteBuffer> notRunning(NodeId to, String address, boolean wantsReply) {
         String text = wantsReply
                 ? notRunning.message("ask " + address + " of " + to)

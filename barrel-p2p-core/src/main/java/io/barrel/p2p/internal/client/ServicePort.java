@@ -25,7 +25,7 @@ public interface ServicePort extends StateGateway {
     /** Whether this node has just joined and is still learning what the cluster knows. */
     boolean isCatchingUp();
 
-    /** A future that does the same, and for which an application may wait. */
+    /** A future that completes as the given one does, and for which an application may wait. */
     default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
         return future;
     }

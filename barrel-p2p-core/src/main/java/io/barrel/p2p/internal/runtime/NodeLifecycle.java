@@ -37,7 +37,7 @@ public final class NodeLifecycle {
     /** Kept as it is returned, so that reads allocate nothing. */
     private volatile Optional<NodeEngine> engine = Optional.empty();
 
-    /** That of the latest start that succeeded. */
+    /** The supervisor of the latest start that succeeded. */
     private volatile @Nullable Supervisor supervisor;
 
     /**
@@ -68,7 +68,7 @@ public final class NodeLifecycle {
             shared.problems.setRunning(true);
         } catch (RuntimeException | Error e) {
             next.close();
-            // It may run already, but without some of what the application has registered.
+            // The node may run already, but without some of what the application has registered.
             new ShutdownSteps().step(() -> stop(Duration.ZERO));
             Optional<LinkageProblem> linkage =
                     e instanceof NodeStartException ? Optional.empty() : LinkageProblem.in(e);
@@ -101,7 +101,7 @@ public final class NodeLifecycle {
             capabilities.onClosed();
             engine = Optional.empty();
             capabilities.onStopped();
-            // For the meter: nothing polls a stopped node.
+            // Updates the meter of problems, because nothing polls a stopped node.
             new ShutdownSteps().step(shared.problems::current);
         }
     }

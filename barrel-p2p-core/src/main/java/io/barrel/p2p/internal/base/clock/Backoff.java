@@ -6,12 +6,12 @@ public record Backoff(long firstMillis, long maxMillis) {
     /** Keeps the shift from overflowing. */
     private static final int MAX_DOUBLINGS = 20;
 
-    /** The delay that follows so many earlier ones. */
+    /** The delay after {@code retries} earlier delays. */
     public long delay(int retries) {
         return Math.min(maxMillis, Math.min(maxMillis, firstMillis) << Math.min(retries, MAX_DOUBLINGS));
     }
 
-    /** The delay that follows that one; the first after 0. */
+    /** The delay that follows {@code previousMillis}; the first delay if that is 0. */
     public long after(long previousMillis) {
         return Math.min(maxMillis, Math.max(firstMillis, 2 * previousMillis));
     }

@@ -95,7 +95,10 @@ public final class HybridClock {
         return aheadMillis(timestamp) > maxSkewMillis && millis(timestamp) - millis(trusted) > maxSkewMillis;
     }
 
-    /** As {@link #advanceTo}, and its time does not count as the future: the wall clock may be behind. One thread. */
+    /**
+     * As {@link #advanceTo}, and the timestamp does not count as lying in the future, because the wall clock may be
+     * behind. For one thread only.
+     */
     public void trust(long timestamp) {
         advanceTo(timestamp);
         if (trusted == 0) {
@@ -104,7 +107,7 @@ public final class HybridClock {
         trusted = highWater();
     }
 
-    /** Whether a timestamp follows those that are trusted, so that it may not show when it was made. */
+    /** Whether a timestamp is later than the trusted ones and in the future, so it may not show when it was made. */
     public boolean isAfterTrusted(long timestamp) {
         return trusted != 0 && timestamp > trusted && aheadMillis(timestamp) > maxSkewMillis;
     }

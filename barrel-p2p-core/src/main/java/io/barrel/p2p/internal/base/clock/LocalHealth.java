@@ -2,8 +2,8 @@ package io.barrel.p2p.internal.base.clock;
 
 /**
  * The {@link HealthState} of a node, and what its pauses mean for its work (docs/contributing/protocol.md, Local
- * health). They add up until a member acknowledges a later ping, because a node that runs only for moments may lose its
- * links and be marked dead without noticing. Times are monotonic milliseconds.
+ * health). Pauses add up until a member acknowledges a later ping, because a node that runs only for moments may lose
+ * its links and be marked dead without noticing. Times are monotonic milliseconds.
  *
  * <p>The loop drives it. Other threads only call {@link #checkDeadline} and read the volatile state, so its monitor
  * guards the changes of the state and the deadline while the node is degraded.
@@ -31,7 +31,10 @@ public final class LocalHealth {
     /** By how much the unacknowledged pauses outweigh the time in which the node ran. */
     private long scoreMillis;
 
-    /** Whether the score has equalled a long pause since the last acknowledgement. Running does not undo that. */
+    /**
+     * Whether the score has reached {@link PauseDetector#FAILOVER_MILLIS} since the last acknowledgement. It stays true
+     * when the score falls again.
+     */
     private boolean exceeded;
 
     LocalHealth() {}
@@ -72,7 +75,7 @@ public final class LocalHealth {
         return isDegraded() ? acknowledgedAt : now;
     }
 
-    /** A healthy node has paused. Its peers cannot mark it dead before that time. */
+    /** A healthy node has paused. Its peers cannot mark it dead before {@code until}. */
     public void degrade(long until) {
         state = HealthState.DEGRADED;
         presentUntil = until;
@@ -97,7 +100,10 @@ public final class LocalHealth {
         return tooLong;
     }
 
-    /** A ping of that time was acknowledged, so peers cannot mark this node dead for that long after it. */
+    /**
+     * The ping of {@code sentAt} was acknowledged, so peers cannot mark this node dead for {@code presentMillis} after
+     * that time.
+     */
     public synchronized void onAcknowledged(long sentAt, long presentMillis, long now) {
         patienceMillis = 0;
         acknowledgedAt = sentAt;
@@ -114,8 +120,8 @@ public final class LocalHealth {
     }
 
     /**
-     * Makes a degraded node overdue if its deadline has passed. Any thread: one that wakes before the loop must not
-     * rely on a seat, and what it has seen must hold although the loop then reads an old acknowledgement.
+     * Makes a degraded node overdue if its deadline has passed. Any thread may call it: a thread that wakes before the
+     * loop must not rely on a seat, and the node must stay overdue even if the loop then reads an old acknowledgement.
      */
     public void checkDeadline(long now) {
         if (now >= deadline) {

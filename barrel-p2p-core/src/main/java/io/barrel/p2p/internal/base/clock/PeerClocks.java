@@ -96,8 +96,8 @@ final class PeerClocks {
     }
 
     /**
-     * Whether more than half of the clocks agree with this node's, and not only that one. Those of the database and of
-     * nodes that proved who they are count.
+     * Whether more than half of the clocks agree with this node's, including at least one other clock. The clocks of
+     * the database and of authenticated nodes count.
      *
      * @param asked how many other clocks there are at least
      */
@@ -113,7 +113,7 @@ final class PeerClocks {
         return countWithin(authenticated, 0, now, Long.MAX_VALUE) > 0;
     }
 
-    /** Whether clocks were read, and each differs from that time by more than so many milliseconds. */
+    /** Whether clocks were read, and each differs from {@code wall} by more than {@code millis}. */
     boolean allDiffer(long wall, long now, long millis) {
         Map<NodeId, Reading> clocks = hasAuthenticated(now) ? authenticated : readings;
         return countWithin(clocks, wall, now, millis) == 0 && !clocks.isEmpty();
@@ -148,7 +148,7 @@ final class PeerClocks {
         expire(clocks, now);
         Map<NodeId, Long> ahead = new TreeMap<>();
         clocks.forEach((node, reading) -> ahead.put(node, reading.offset() + now - wall));
-        long[] sorted = new long[ahead.size() + 1]; // with 0 for this node's clock
+        long[] sorted = new long[ahead.size() + 1]; // the first element, 0, stands for this node's clock
         int count = 1;
         for (long each : ahead.values()) {
             sorted[count++] = each;

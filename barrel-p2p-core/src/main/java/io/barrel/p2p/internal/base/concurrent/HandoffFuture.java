@@ -29,7 +29,7 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
     /** The future that an internal stage of this one completes; null if there is none. */
     private volatile @Nullable HandoffFuture<?> dependent;
 
-    /** Whether the stage that unparks the waiter on completion is registered. Only for that thread. */
+    /** Whether the stage that unparks the waiter on completion is registered. Only the waiter uses it. */
     private boolean wakeUpRegistered;
 
     /**

@@ -15,7 +15,10 @@ public final class LinkageProblem {
     /** Bounds the search, because causes may form a cycle. */
     static final int MAX_CAUSES = 16;
 
-    /** With dots or slashes. Not the return type with which the JVM begins the signature of a method. */
+    /**
+     * Matches a class name with dots or slashes, but not the return type with which the JVM begins a method's
+     * signature.
+     */
     private static final Pattern CLASS_NAME = Pattern.compile("(?<![\\w'./])(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
 
     private static final Pattern OF_THE_JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");

@@ -76,7 +76,7 @@ public final class PooledBuffer {
         return memory.slice(start - header, header + length);
     }
 
-    /** The stream has taken all of it, or never will. On the loop. */
+    /** The stream has taken the whole frame, or never will. On the loop. */
     public void endSending() {
         sending = false;
         release();

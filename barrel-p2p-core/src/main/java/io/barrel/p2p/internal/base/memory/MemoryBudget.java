@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemoryBudget {
 
-    /** One of several that share a budget may have this many times what it leaves to the others. */
+    /** One user of a shared budget may hold at most this multiple of the bytes that are still free. */
     private static final int MAX_SHARE_FACTOR = 7;
 
     private final long max;

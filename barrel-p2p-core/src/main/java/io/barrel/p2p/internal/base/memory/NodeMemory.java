@@ -24,7 +24,7 @@ public final class NodeMemory {
     /** Heaps below this are treated as if they had so much: one largest message must always fit. */
     private static final long MIN_BYTES = 16 << 20;
 
-    /** A JVM without a limit says that it has one of the largest number there is. */
+    /** A cap, because a JVM without a heap limit reports {@link Long#MAX_VALUE}. */
     private static final long MAX_BYTES = 1L << 50;
 
     /** Regions of the G1 collector on heaps up to 4 GiB. An array of more than half a region takes whole ones. */
@@ -39,7 +39,7 @@ public final class NodeMemory {
     private final long gossipCacheBytes;
     private final long data;
 
-    /** Divides so many bytes, and has others for maps and reminders. */
+    /** Divides {@code bytes} among the budgets of messages and broadcasts; {@code data} is for maps and reminders. */
     public NodeMemory(long bytes, long data) {
         this.data = Math.min(data, MAX_BYTES);
         long sixteenth = Math.min(Math.max(bytes, MIN_BYTES), MAX_BYTES) / 16;

@@ -115,7 +115,10 @@ public final class FailureReporter {
         });
     }
 
-    /** Says nothing of the stage of the call, which the application may handle already, or may never see. */
+    /**
+     * The advice for a failure. It does not mention the call's {@code CompletionStage}, which the application may
+     * handle already, or may never see.
+     */
     private static String fix(Throwable cause) {
         if (cause instanceof MessagingException call) {
             return switch (call.failure()) {

@@ -72,7 +72,7 @@ final class ProblemChecks {
         private final LongSupplier items;
         private final Supplier<Stream<Problem>> find;
 
-        /** Kept while the check throws, which is no evidence that they have ended. */
+        /** The problems found last. They are kept while the check throws, which is no evidence that they have ended. */
         private List<Problem> latest = List.of();
 
         private long dueAt = Long.MIN_VALUE;

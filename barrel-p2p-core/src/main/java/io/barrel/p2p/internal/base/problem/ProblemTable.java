@@ -42,7 +42,7 @@ final class ProblemTable {
 
         boolean found;
 
-        /** The latest poll that had begun when it was reported as found, and whose checks may have missed it. */
+        /** The latest poll that had begun when this problem was reported as found; its checks may have missed it. */
         long foundInPoll;
 
         long events;
@@ -91,7 +91,7 @@ final class ProblemTable {
 
     synchronized void setRunning(boolean running) {
         this.running = running;
-        // Such as that the node is stopped. The next poll finds those that last.
+        // Drops unlogged findings, such as that the node is stopped. The next poll finds the problems that last.
         entries().stream()
                 .filter(entry -> entry.logged == null && !entry.isRaisedOrRecorded())
                 .forEach(this::remove);

@@ -13,7 +13,7 @@ public final class Redaction {
 
     private static final int MAX_CAUSES = 10;
 
-    /** Like a log level, it holds for the whole JVM. */
+    /** Redaction is off while this count is positive. Like a log level, it applies to the whole JVM. */
     private static final AtomicInteger showValuesCount = new AtomicInteger();
 
     private Redaction() {}

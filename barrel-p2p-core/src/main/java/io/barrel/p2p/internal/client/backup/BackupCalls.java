@@ -28,7 +28,7 @@ final class BackupCalls {
         DurableStates.NAMES.forEach(state -> await(node, node.awaitOnDisk(state)));
     }
 
-    /** The same for the shared store, if the node has one. */
+    /** As {@link #awaitDisk}, for the shared store, if the node has one. */
     static void awaitStored(BackupPort node) {
         DurableStates.NAMES.forEach(state -> await(node, node.awaitStored(state)));
     }

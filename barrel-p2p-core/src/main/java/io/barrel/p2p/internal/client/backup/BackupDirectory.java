@@ -92,7 +92,7 @@ final class BackupDirectory {
                                 + ", without a path."));
     }
 
-    /** A name for a new file, if there are not too many with that beginning. Creates the directory. */
+    /** A path for a new file; throws if too many files have that prefix. Creates the directory. */
     Path next(String prefix, String suffix) {
         List<BackupFile> previous =
                 list().stream().filter(file -> file.name().startsWith(prefix)).toList();

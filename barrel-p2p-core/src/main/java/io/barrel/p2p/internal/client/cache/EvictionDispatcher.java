@@ -104,7 +104,7 @@ final class EvictionDispatcher {
             busy = true;
             executor.execute(this::deliver);
         } catch (RejectedExecutionException e) {
-            // The node stops: the executor of its next start will do it.
+            // The node stops: the executor of its next start will deliver the evictions.
             busy = false;
         }
     }

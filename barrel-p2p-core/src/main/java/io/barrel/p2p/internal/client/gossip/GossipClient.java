@@ -58,7 +58,7 @@ public final class GossipClient implements Gossip {
         try {
             config.requireSize(payload.remaining());
         } catch (IllegalArgumentException e) {
-            // After a commit, nobody may see it.
+            // Reported too, because the caller may never see an exception that is thrown after a commit.
             throw failures.callFailed(Kind.PUBLISH, topic, e);
         }
         ByteBuffer copy = Buffers.copy(payload);

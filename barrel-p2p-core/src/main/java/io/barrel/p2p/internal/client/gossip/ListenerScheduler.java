@@ -9,7 +9,7 @@ final class ListenerScheduler {
 
     private final Executor executor;
 
-    /** At least as many as the executor has tasks that have not taken one. */
+    /** The subscribers' tasks that wait for a thread. The executor has one pending {@link #runNext} for each. */
     private final FairQueue<Subscriber.Task> ready = new FairQueue<>(Subscriber.Task::topic);
 
     ListenerScheduler(Executor executor) {
@@ -21,7 +21,7 @@ final class ListenerScheduler {
         try {
             executor.execute(this::runNext);
         } catch (RejectedExecutionException e) {
-            // If the task of another has taken it meanwhile, that other one has no task now.
+            // If another runNext has taken this task meanwhile, a different task lacks one and is rejected instead.
             Subscriber.Task rejected = ready.remove(task) ? task : ready.poll();
             if (rejected != null) {
                 rejected.onRejected();

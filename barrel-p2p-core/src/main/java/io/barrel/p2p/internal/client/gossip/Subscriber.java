@@ -77,7 +77,7 @@ final class Subscriber {
             return topic;
         }
 
-        /** It gets no thread: the node stops, or too many subscribers wait for one. */
+        /** The task gets no thread: the node stops, or too many subscribers wait for a thread. */
         void onRejected() {
             abandon(this);
         }

@@ -54,7 +54,7 @@ final class Campaign implements SeatListener {
 
     private volatile @Nullable HeldLeadership leadership;
 
-    /** The same, but kept after its end. */
+    /** The current or the last leadership: unlike {@link #leadership}, it is kept after its end. */
     private volatile @Nullable HeldLeadership latest;
 
     private boolean withdrawn;
@@ -153,7 +153,7 @@ final class Campaign implements SeatListener {
         }
         synchronized (this) {
             if (withdrawn) {
-                // The notice was on its way during the close, and none would end this leadership.
+                // The grant was in flight during the close, and no later notice would end this leadership.
                 return;
             }
             latest = new HeldLeadership(election, group, fence, held, claims);

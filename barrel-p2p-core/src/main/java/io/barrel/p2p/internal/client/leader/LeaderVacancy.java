@@ -66,7 +66,7 @@ final class LeaderVacancy {
         update(() -> ledByNonMember = led);
     }
 
-    /** Whether a node has the lease of which the claims say nothing. */
+    /** Whether the lease is held by a node that does not appear in the claims. */
     synchronized boolean isLedByNonMember() {
         return ledByNonMember;
     }

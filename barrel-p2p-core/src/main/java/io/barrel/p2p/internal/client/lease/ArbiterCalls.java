@@ -86,7 +86,7 @@ public final class ArbiterCalls {
 
     /** As {@link LeaseArbiter#release}. Does not fail, and returns whether the arbiter has answered. */
     public CompletableFuture<Boolean> release(LeaseRequest request) {
-        // Acquisitions that still block must not prevent it, or nobody gets the lease until it expires.
+        // Blocked acquisitions must not prevent the release, or nobody gets the lease until it expires.
         return release(request, 2 * MAX_BLOCKED);
     }
 

@@ -146,7 +146,7 @@ public final class LeaseKeeper {
     @SuppressWarnings("FutureReturnValueIgnored") // the stage handles each outcome
     private void acquire() {
         if (leases.config().always() && DurableStates.NAMES.stream().anyMatch(node::lacksSharedStore)) {
-            // It could not use the lease yet.
+            // This node could not use the lease yet, because it lacks the content of the shared store.
             after(FIRST_BACKOFF_MILLIS, this::acquire);
             return;
         }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class LeaderTakeovers {
 
     /**
-     * How long a leader waits after it last saw its predecessor lead, which is no candidate any more if it resigned. A
-     * broadcast that was lost is repeated within a second, and leaders are seen once in a period.
+     * How long a leader waits after it last saw its predecessor lead. A predecessor that resigned is no candidate any
+     * more. A broadcast that was lost is repeated within a second, and leaders are seen once in a period.
      */
     static final long PREDECESSOR_MILLIS = 1_000 + LockMachine.PERIOD_MILLIS;
 

@@ -70,7 +70,7 @@ final class LockArbiter {
             return Outcome.FOREIGN;
         }
         if (context.phase() == SyncView.Phase.FULL && elections.candidates(name).size() > 1) {
-            // It may never be synchronized.
+            // This node's heap is full, so it may never be synchronized: let another candidate lead.
             context.elections().resign(election, Duration.ZERO);
         }
         return Outcome.RETRY;
@@ -127,7 +127,7 @@ final class LockArbiter {
         return record.runs().stream().filter(run -> Math.abs(wall - run.at()) < LockRecord.RETENTION_MILLIS);
     }
 
-    /** The last record with a new holder, of which the next revision is to be written. */
+    /** A copy of the lock's last record with the new holder. The caller writes its next revision. */
     private LockRecord grant(NodeId from, LockRequest request) {
         CachedRecord known = table.get(request.name(), request.scope());
         LockRecord last = known == null ? null : known.record();

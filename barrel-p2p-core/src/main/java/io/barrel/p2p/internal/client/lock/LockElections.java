@@ -97,7 +97,7 @@ final class LockElections {
         return spare.isPresent();
     }
 
-    /** The name that is retained least long, of those that are not needed. Tests only names that may be the one. */
+    /** The unneeded name whose retention ends first. Calls {@code isNeeded} only for names that could be the result. */
     private Optional<String> firstToLapse(Predicate<String> isNeeded) {
         String first = null;
         long until = Long.MAX_VALUE;

@@ -101,7 +101,7 @@ final class LockTable {
                 .toList();
     }
 
-    /** The same, for a reply. */
+    /** As {@link #shared}, with the remaining time of each record, for a reply. */
     List<TimedRecord> timed(String name, Scope sender) {
         return shared(name, sender).stream()
                 .limit(LockCodec.MAX_RECORDS)

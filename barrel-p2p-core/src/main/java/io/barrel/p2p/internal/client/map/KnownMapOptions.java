@@ -15,7 +15,7 @@ public final class KnownMapOptions {
 
     private static final int MAX_MAPS = 10_000;
 
-    /** Zero for a map that was opened with different ones. */
+    /** The time to live with which each map was opened; zero if it was opened with different times. */
     private final Map<String, Duration> opened = new ConcurrentHashMap<>();
 
     /** The highest limit other than the default with which a map was opened. */

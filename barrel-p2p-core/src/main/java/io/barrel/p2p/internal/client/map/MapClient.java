@@ -95,7 +95,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
             if (value != null) {
                 return value;
             }
-            // Another form may have replaced these meanwhile.
+            // Another serialized form of the key may have replaced these forms meanwhile.
             List<ByteString> now = keys.forms(view, key);
             forms = now.equals(forms) ? List.of() : now;
         }

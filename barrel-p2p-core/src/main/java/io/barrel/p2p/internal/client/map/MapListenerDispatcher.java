@@ -152,7 +152,7 @@ final class MapListenerDispatcher<K, V> {
                 // After a restart, another task may be running by now.
                 task.compareAndSet(Task.QUEUED, Task.NONE);
                 if (map.isRunning()) {
-                    // Otherwise it begins again with the next start.
+                    // If the node is stopped, its next start schedules the drain again.
                     retryExecutor.execute(this::scheduleDrain);
                 }
             }
@@ -161,7 +161,7 @@ final class MapListenerDispatcher<K, V> {
 
     private void run() {
         if (!task.compareAndSet(Task.QUEUED, Task.RUNNING)) {
-            // It was not dropped, and another one runs or has run instead.
+            // A restart took this task for dropped, and another task runs or has run instead.
             return;
         }
         try {

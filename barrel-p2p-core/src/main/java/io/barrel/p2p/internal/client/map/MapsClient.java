@@ -109,7 +109,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         return node.state(MapsReplica.NAME, MapsReplica.class).view();
     }
 
-    /** The same, but logs it if the node has not started: the map is empty then. */
+    /** As {@link #running}, but logs a read before the node has started, because the map is empty then. */
     Optional<MapsView> view(String map) {
         Optional<MapsView> view = running();
         if (view.isEmpty()) {
@@ -216,7 +216,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
                 listening.restart(now.keys(listening.map()));
             }
             if (before != null) {
-                // The node has read its disk by then, and until then each key seems to be removed.
+                // Wait until the node has read its disk, because until then each key seems to be removed.
                 node.awaitOnDisk(MapsReplica.NAME).whenComplete((stored, failure) -> {
                     waiting.forEach(MapListenerDispatcher::notifyOf);
                     if (failure == null) {

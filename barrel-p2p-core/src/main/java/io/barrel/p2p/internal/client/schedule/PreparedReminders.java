@@ -141,7 +141,8 @@ public final class PreparedReminders {
         ClaimPort node = node(change);
         awaitTurn(change);
         if (pending.get(change.topic(), change.name()) != null || node.clockStatus() == NodeClock.Status.WRONG) {
-            // That write gets its timestamp on the loop, and this one needs a later one. A wrong clock fails here.
+            // A pending write gets its timestamp on the loop, and this change needs a later timestamp. A wrong clock
+            // fails here.
             check(node, change, JobState.CANCELLED);
         }
         ScheduleReplica replica = replica(node);

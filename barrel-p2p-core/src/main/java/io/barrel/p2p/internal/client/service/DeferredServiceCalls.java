@@ -92,7 +92,7 @@ final class DeferredServiceCalls {
         return call(service, payload, timeout, timeout, call);
     }
 
-    /** The same for a call that waits for only a part of its timeout, because it can be made without the members. */
+    /** As the other {@code call}, but waits at most {@code maxWait}: this call can be made without the members. */
     <T> CompletionStage<T> call(
             String service,
             ByteBuffer payload,

@@ -141,7 +141,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
 
     /** Leaves the group until the next start. Other nodes get the partitions that are left. */
     CompletableFuture<Void> pause() {
-        // If a listener was late, that start may have come already.
+        // If a listener was late, the node may have started again already.
         return state == State.JOINED ? CompletableFuture.completedFuture(null) : claims.pause(group, this);
     }
 

@@ -36,7 +36,7 @@ public final class ShardingClient implements Sharding, Capability {
     private final Claims claims;
     private final Map<String, JoinedGroup> joined = new ConcurrentHashMap<>();
 
-    /** Those that are joined, and those that were closed and still release their partitions. */
+    /** The groups that are joined, and those that were closed and still release their partitions. */
     private final Set<JoinedGroup> live = ConcurrentHashMap.newKeySet();
 
     /** Creates a client that takes part in no group yet. */
@@ -52,7 +52,7 @@ public final class ShardingClient implements Sharding, Capability {
             throw new IllegalArgumentException("This node already takes part in the group " + name);
         }
         live.add(joins);
-        // A partition's time starts with its call of releasing, which only the group knows.
+        // No limit here: a partition's release timeout starts with its call of releasing, which only the group sees.
         ClaimOptions claim = new ClaimOptions(
                 options.partitions(), Placement.SPREAD, true, 0, false, 1, ClaimOptions.UNLIMITED, false);
         claims.join(group, claim, null, joins);

@@ -23,7 +23,7 @@ final class PeerInputStream extends InputStream {
     private final Deque<ByteBuffer> buffered = new ArrayDeque<>();
     private boolean ended;
 
-    /** What the application waits for. If it is interrupted, it gets this when it reads again. */
+    /** The pending read. If the application is interrupted, its next read gets the result. */
     private @Nullable CompletableFuture<List<ByteBuffer>> next;
 
     PeerInputStream(StreamChannel channel) {
@@ -65,7 +65,7 @@ final class PeerInputStream extends InputStream {
         return read == 0 ? -1 : read;
     }
 
-    /** A thread that is interrupted reads what is there already, but does not wait for another one. */
+    /** Takes the lock. An interrupted thread gets it if it is free, but does not wait for another reader. */
     private void lock() throws InterruptedIOException {
         if (reading.tryLock()) {
             return;

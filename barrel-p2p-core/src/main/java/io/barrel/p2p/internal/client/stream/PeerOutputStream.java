@@ -71,7 +71,7 @@ final class PeerOutputStream extends OutputStream {
 
     /** Ends this direction of the stream. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // who wants to know calls PeerStream.finish
+    @SuppressWarnings("FutureReturnValueIgnored") // PeerStream.finish reports the outcome
     public void close() throws IOException {
         if (!closed) {
             closed = true;

@@ -73,7 +73,7 @@ public final class StreamAcceptor implements Capability {
 
     private CompletionStage<ByteBuffer> onOpenRequest(Message message) {
         if (!message.payload().hasRemaining()) {
-            // That node only needed a link.
+            // An empty request: its sender only needed a link.
             return CompletableFuture.completedFuture(ByteBuffer.allocate(0));
         }
         StreamOpenRequest opening = StreamOpenCodec.decode(message.payload());

@@ -42,7 +42,7 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
         }
     }
 
-    /** What came of a read. */
+    /** The result of a read. */
     private record Outcome(
             @Nullable List<ByteBuffer> taken, @Nullable Throwable failure) {}
 

@@ -42,7 +42,7 @@ final class StreamSender implements Flow.Subscriber<ByteBuffer> {
     @SuppressWarnings("FutureReturnValueIgnored") // its stage cancels the subscription
     public void onNext(ByteBuffer content) {
         CompletionStage<Void> last = write.apply(content);
-        // Before the next one, which may come as soon as this one is complete.
+        // Set before the next buffer is requested, which may come as soon as this write is complete.
         written = last;
         last.whenComplete((done, failure) -> {
             Flow.Subscription from = source;
@@ -63,7 +63,7 @@ final class StreamSender implements Flow.Subscriber<ByteBuffer> {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // who wants to know calls PeerStream.finish
+    @SuppressWarnings("FutureReturnValueIgnored") // PeerStream.finish reports the outcome
     public void onComplete() {
         // A publisher may end before its last buffer is written.
         written.thenRun(channel::finish);

@@ -84,7 +84,7 @@ public final class StreamsClient implements Streams {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // its stage ends what nobody waits for
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback only resets the stream
     public CompletionStage<PeerStream> open(NodeId to, String tag, StreamOptions options) {
         StreamParameters parameters = new StreamParameters(
                 new StreamKey(to, ids.incrementAndGet(), true),
@@ -101,7 +101,7 @@ public final class StreamsClient implements Streams {
         CompletableFuture<PeerStream> opened = begun.thenCompose(channel -> requestOpen(channel, parameters, options));
         opened.whenComplete((stream, failure) -> {
             if (failure != null) {
-                // Also if it was cancelled.
+                // Cancellation counts as a failure too.
                 begun.thenAccept(channel -> channel.reset(0));
             }
         });

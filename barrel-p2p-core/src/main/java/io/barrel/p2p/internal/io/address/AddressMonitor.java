@@ -30,7 +30,7 @@ public final class AddressMonitor {
     /** The interval between two checks, in milliseconds. */
     static final long PERIOD = 5_000;
 
-    /** The same while a change is to be confirmed, or there is no network yet. */
+    /** The interval while a change is to be confirmed, or there is no network yet. */
     static final long SHORT_PERIOD = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.address.AddressUpkeep");

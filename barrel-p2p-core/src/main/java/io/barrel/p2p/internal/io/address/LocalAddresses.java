@@ -45,7 +45,7 @@ public final class LocalAddresses {
 
     private final List<Candidate> candidates;
 
-    /** Those addresses, the best first. */
+    /** Takes the candidate addresses, the best first. */
     private LocalAddresses(List<Candidate> candidates) {
         this.candidates = candidates;
     }
@@ -207,7 +207,7 @@ public final class LocalAddresses {
         return host.equals(LOOPBACK);
     }
 
-    /** The address before a {@code %}, unless it is useless without what follows. */
+    /** Removes the zone after a {@code %}, except from a link-local address, which is useless without its zone. */
     private static String withoutZone(String host) {
         int nic = host.indexOf('%');
         return nic < 0 || host.regionMatches(true, 0, "fe80:", 0, 5) ? host : host.substring(0, nic);

@@ -139,8 +139,8 @@ public final class DiscoveryChain {
     }
 
     /**
-     * Whether each node that may dial this one is listed where it looks: in a shared directory, or in a registry.
-     * Beside a list of contacts, a registry lacks the nodes that a rolling update has not replaced yet.
+     * Whether each node that may dial this one is listed where this node looks: in a shared directory, or in a
+     * registry. Beside a list of contacts, a registry lacks the nodes that a rolling update has not replaced yet.
      */
     public boolean listsAllNodes(Path dataDir) {
         return hasDirectoryOutside(dataDir)
@@ -255,7 +255,10 @@ public final class DiscoveryChain {
                         failure.getValue().fix()));
     }
 
-    /** A class that one of these lacks is missing from the node; what another backend throws concerns only it. */
+    /**
+     * Whether a backend belongs to this library. A class that such a backend lacks is missing from the node itself; the
+     * failure of any other backend concerns only that backend.
+     */
     private static boolean isBuiltIn(DiscoveryBackend backend) {
         return backend instanceof StaticDiscovery
                 || backend instanceof FileDiscovery

@@ -100,6 +100,6 @@ public interface NodeRegistry extends DiscoveryBackend {
     /** Shows these findings to the operator, in place of the former ones. */
     void report(List<Finding> findings);
 
-    /** The status has changed, which those must follow that write to the same database. */
+    /** Passes on a changed join status, which all components that write to the same database must follow. */
     void setStatus(JoinStatus status);
 }

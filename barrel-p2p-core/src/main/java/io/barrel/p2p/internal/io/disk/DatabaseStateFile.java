@@ -24,7 +24,7 @@ public record DatabaseStateFile(long storeId, long directoryId, long counter) {
             HEADER + "\\s+store (\\p{XDigit}{1,16})\\s+directory (\\p{XDigit}{1,16})\\s+counter (\\d{1,18})\\s*");
 
     /**
-     * Reads that of a data directory.
+     * Reads the file of a data directory.
      *
      * @throws NodeStartException if it is damaged, or of a later version
      */
@@ -60,7 +60,7 @@ public record DatabaseStateFile(long storeId, long directoryId, long counter) {
     }
 
     /**
-     * Replaces that of a data directory, durably.
+     * Replaces the file of a data directory, durably.
      *
      * @throws NodeStartException if it cannot be written
      */

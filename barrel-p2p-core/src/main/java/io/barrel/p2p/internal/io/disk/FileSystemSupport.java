@@ -73,7 +73,7 @@ public record FileSystemSupport(boolean keepsModes, boolean forcesDirectories) {
         try {
             known = KNOWN.isEmpty() ? null : KNOWN.get(Files.getFileStore(directory));
         } catch (IOException e) {
-            // Then it has not been probed either.
+            // A file system that cannot be identified has not been probed either.
             return Optional.empty();
         }
         if (known == null || (known.keepsModes && known.forcesDirectories)) {

@@ -23,7 +23,7 @@ public record IncidentFile(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
-    /** That of a data directory. */
+    /** The incident file of a data directory. */
     public static IncidentFile in(Path directory) {
         return new IncidentFile(directory.resolve("database.incidents").toAbsolutePath());
     }

@@ -30,7 +30,7 @@ record NodeStateFile(NodeId name, long incarnation, long highWater) {
     private static final String INCARNATION = "incarnation ";
     private static final String HLC = "hlc ";
 
-    /** The same without what is later than a timestamp. */
+    /** A copy in which the incarnation and the high water are each reset to 0 if they are later than {@code latest}. */
     NodeStateFile upTo(long latest) {
         return new NodeStateFile(name, incarnation > latest ? 0 : incarnation, highWater > latest ? 0 : highWater);
     }

@@ -11,7 +11,7 @@ public record ServedMarker(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.disk.DataDirectory");
 
-    /** That of a data directory. */
+    /** The marker of a data directory. */
     public static ServedMarker in(Path directory) {
         return new ServedMarker(directory.resolve("node.served"));
     }

@@ -81,7 +81,7 @@ final class KeyBackups {
     }
 
     /**
-     * That time, or that of the newest backup if it is later because the clock was ahead: backups are ordered by name.
+     * The given time, or the newest backup's if that is later because the clock was ahead: backups are ordered by name.
      */
     private String latest(String time) throws IOException {
         List<Path> before = newestFirst();

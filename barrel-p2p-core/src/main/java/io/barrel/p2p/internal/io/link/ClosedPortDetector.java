@@ -42,7 +42,7 @@ public final class ClosedPortDetector {
         @Nullable
         Probe openProbe();
 
-        /** The same at the link's local port, in a network that may treat flows differently. */
+        /** As {@link #openProbe}, at the link's local port, for a network that may treat flows differently. */
         default @Nullable Probe openLinkFlowProbe() {
             return openProbe();
         }
@@ -57,7 +57,7 @@ public final class ClosedPortDetector {
         /** Sends a datagram that a node ignores. */
         void send();
 
-        /** Whether one of them was answered with "port unreachable". */
+        /** Whether a datagram of this probe was answered with "port unreachable". */
         boolean isRefused();
 
         /** Closes the socket. */
@@ -119,8 +119,8 @@ public final class ClosedPortDetector {
     }
 
     /**
-     * Opens a probe for the time after the link has ended; null if a firewall may be in between. One that rejects new
-     * flows also rejects the link's, once it has forgotten it.
+     * Opens a probe for the time after the link has ended; null if a firewall may be in between. A firewall that
+     * rejects new flows also rejects the link's flow, once it has forgotten that flow.
      */
     public @Nullable Probe openLateProbe() {
         return unusable || newFlowRefused ? null : owner.openLinkFlowProbe();

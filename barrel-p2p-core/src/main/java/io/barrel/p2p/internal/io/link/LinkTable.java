@@ -339,8 +339,8 @@ public final class LinkTable {
          */
         int compareIncarnation(Session session, @Nullable DialRequest dial) {
             int age = owner.compareIncarnations(session.incarnation(), incarnation);
-            // Its clock was ahead. If it dialled and knows the link, it is still the same process; if it was dialled,
-            // that is likely.
+            // A later start with a smaller incarnation: the peer's clock was ahead. If the peer dialled and names the
+            // current link, it is still the same process; if this node dialled, that is likely.
             boolean clockCorrected = age > 0 && session.incarnation() < incarnation;
             boolean same = current != null
                     && (session.replaces() == current.id()
@@ -355,7 +355,7 @@ public final class LinkTable {
             return new Peer(node, address);
         }
 
-        /** It is neither linked nor redialled any more. */
+        /** The peer is neither linked nor redialled any more. */
         void reset() {
             current = null;
             lost = null;

@@ -16,8 +16,8 @@ final class LinkTieBreaker {
     }
 
     /**
-     * Whether a new link takes the place of the current one: if its dial names that one, else if it was dialled by the
-     * node with the smaller name, or by the same node later.
+     * Whether a new link takes the place of the current one: if its dial names the current link, else if it was dialled
+     * by the node with the smaller name, or later by the same node.
      *
      * @param dial the dial that the new link came from; null if the peer dialled
      */

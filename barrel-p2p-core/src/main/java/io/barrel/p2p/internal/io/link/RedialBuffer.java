@@ -7,10 +7,10 @@ import java.util.List;
 /** Buffers frames for a peer while its lost link is redialled. */
 final class RedialBuffer {
 
-    /** How many may wait. */
+    /** How many frames may wait. */
     static final int MAX_FRAMES = 256;
 
-    /** How many bytes they may have. */
+    /** How many bytes the waiting frames may have. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final List<Frame> frames = new ArrayList<>();
@@ -30,7 +30,7 @@ final class RedialBuffer {
         clear();
     }
 
-    /** Drops them; returns how many there were. */
+    /** Drops the waiting frames; returns how many there were. */
     int clear() {
         int dropped = frames.size();
         frames.clear();

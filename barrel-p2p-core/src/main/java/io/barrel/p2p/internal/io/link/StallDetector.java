@@ -42,7 +42,7 @@ public final class StallDetector {
     /** Ticks after a frame was sent within which it is retransmitted if it is lost. */
     private static final int ACTIVE_TICKS = IdleDetector.TICKS_PER_TIMEOUT;
 
-    /** The same after a retransmission: QUIC backs off exponentially. */
+    /** As {@link #ACTIVE_TICKS}, after a retransmission: QUIC backs off exponentially. */
     private static final int SUSPECT_TICKS = 4 * ACTIVE_TICKS;
 
     private final long idleTimeoutMillis;
@@ -138,8 +138,8 @@ public final class StallDetector {
     }
 
     /**
-     * Nothing was retransmitted. What was retransmitted before makes no difference: while the peer answers, QUIC soon
-     * notices if that is lost, too.
+     * Whether pending frames are stuck, in a tick without a retransmission. Earlier retransmissions make no difference:
+     * while the peer answers, QUIC soon notices if they are lost, too.
      */
     private boolean isStalled(long now, boolean hasPending) {
         if (hasPending && !waiting) {

@@ -174,14 +174,14 @@ final class AddressSockets {
      */
     DatagramPacket received(Channel socket, DatagramPacket packet) {
         if (socket == primary) {
-            // To an address that has no socket: it may be new.
+            // The packet came to a local address without a socket of its own, so that address may be new.
             if (multiSocket && !scanning && System.nanoTime() - scannedNanos > RESCAN_NANOS) {
                 scanning = true;
                 scan();
             }
             return packet;
         }
-        // Where one connection has moved, no other is answered from.
+        // The socket of a migrated connection is not remembered: no other connection may answer from it.
         InetSocketAddress sender =
                 migrated.contains(socket) ? packet.sender() : rememberSocket(packet.sender(), socket);
         return new DatagramPacket(packet.content(), udp.address(), sender);
@@ -226,7 +226,7 @@ final class AddressSockets {
      */
     InetSocketAddress dialled(InetSocketAddress peer) {
         if (!autoMigrate) {
-            // Its packets may have arrived at an address that this host has lost since.
+            // The peer's packets may have arrived at an address that this host has lost since.
             lastSockets.remove(peer);
         }
         return new SocketBoundAddress(peer, primary, !autoMigrate);

@@ -32,12 +32,12 @@ import org.slf4j.LoggerFactory;
 final class Authentication extends HandshakeDriver {
 
     /**
-     * What the peer may send before it is authenticated, in bytes: many times what that takes. The codec keeps what
-     * comes out of order, as much as the windows of all streams allow.
+     * What the peer may send before it is authenticated, in bytes: many times what the handshake takes. The codec keeps
+     * what comes out of order, as much as the windows of all streams allow.
      */
     private static final long MAX_RECEIVED = 1 << 20;
 
-    /** How often that is checked. */
+    /** How often the received bytes are checked against {@link #MAX_RECEIVED}. */
     private static final long CHECK_MILLIS = 100;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.Authentication");

@@ -110,7 +110,7 @@ final class Dial implements HandshakeDriver.DialHandle {
         resolve(resolver);
     }
 
-    /** The node may take that long from now on. */
+    /** Restarts the timeout of this dial with the given duration, at most the channel idle timeout. */
     private void extend(Duration timeout) {
         Duration max = connections.config().link().channelIdleTimeout();
         timeoutMillis = (timeout.compareTo(max) > 0 ? max : timeout).toMillis();

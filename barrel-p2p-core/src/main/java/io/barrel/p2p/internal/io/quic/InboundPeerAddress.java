@@ -33,7 +33,7 @@ final class InboundPeerAddress extends InetSocketAddress {
     private final transient QuicConnection connection;
     private transient InetSocketAddress current;
 
-    /** Of the packet that is being handled. */
+    /** The sender of the packet that is being handled. */
     private transient InetSocketAddress sender;
 
     /** The other address from which a packet came last; null while the codec may see the real senders. */
@@ -68,7 +68,7 @@ final class InboundPeerAddress extends InetSocketAddress {
     void receive(ChannelHandlerContext codec, DatagramPacket packet) {
         sender = packet.sender();
         if (sender.equals(current)) {
-            current = sender; // The socket that leads there may be another one.
+            current = sender; // An equal address may be bound to another local socket.
             codec.fireChannelRead(candidate == null ? packet : withStableSender(packet));
             return;
         }
@@ -92,7 +92,7 @@ final class InboundPeerAddress extends InetSocketAddress {
     private void onNewAddress() {
         QuicLink link = connection.link();
         if (link == null) {
-            // It cannot answer yet, and gets little before it is authenticated.
+            // The peer cannot answer a probe yet, and gets little data before it is authenticated.
             candidate = sender;
             current = sender;
             return;

@@ -41,7 +41,7 @@ final class LinkageGuard {
         };
     }
 
-    /** A listener that checks the failure of its future. Its own is checked and logged. */
+    /** Wraps a listener: checks the failure of its future, and checks and logs what the listener itself throws. */
     static <F extends Future<?>> GenericFutureListener<F> listener(GenericFutureListener<F> listener) {
         return future -> {
             try {

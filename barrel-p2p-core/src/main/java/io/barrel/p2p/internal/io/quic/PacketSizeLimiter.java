@@ -46,7 +46,7 @@ final class PacketSizeLimiter extends AbstractByteBufAllocator {
         remaining = datagrams;
     }
 
-    /** How large packets are that the codec would send in that size, with buffers of that allocator. */
+    /** The size of a packet of {@code size} bytes after the limit of the allocator, if it has one, is applied. */
     static int limit(ByteBufAllocator delegate, int size) {
         return delegate instanceof PacketSizeLimiter small ? Math.min(size, small.maxSize) : size;
     }

@@ -60,7 +60,7 @@ record PathMtu(int maxSize) {
         return new PathMtu(Math.max(UNPROBED, Math.min(mtu - HEADERS, INITIAL_WINDOW / MIN_PACKETS)));
     }
 
-    /** The MTU of the interface of an address, of the wildcard the largest of all that lead elsewhere. */
+    /** The MTU of an address's interface; for the wildcard address, the largest MTU of all but loopback. */
     private static int interfaceMtu(InetAddress bound) {
         int maxSize = 0;
         try {

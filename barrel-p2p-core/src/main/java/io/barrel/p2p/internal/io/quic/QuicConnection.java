@@ -182,7 +182,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext ctx) {
         active = true;
         if (ended) {
-            // Only after what the codec still has to send: without that, the peer cannot read this.
+            // Close only after the codec has sent its pending packets: without them, the peer cannot read the close.
             connections.execute(() -> closeChannel(pendingCloseReason));
             return;
         }

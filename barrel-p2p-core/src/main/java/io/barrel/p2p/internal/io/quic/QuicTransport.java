@@ -104,7 +104,7 @@ final class QuicTransport implements TransportProvider.Bound {
         return bind(config, InetAddress::getAllByName);
     }
 
-    /** The same with another source of names. */
+    /** As {@link #bind(TransportConfig)}, with another name service. */
     static QuicTransport bind(TransportConfig config, HostResolver.NameService names) {
         return SetupThread.call(() -> setUp(config, names));
     }

@@ -19,7 +19,7 @@ public record DurableStates(SyncView maps, SyncView reminders) {
     /** The names of the states. */
     public static final List<String> NAMES = List.of(MapsReplica.NAME, ScheduleReplica.NAME);
 
-    /** Those of a node. */
+    /** The status of the durable states of a node. */
     public static DurableStates of(StateGateway node) {
         return new DurableStates(
                 node.state(MapsReplica.NAME, DurableState.class).sync(),
@@ -31,7 +31,7 @@ public record DurableStates(SyncView maps, SyncView reminders) {
         return stateName.equals(MapsReplica.NAME) ? "maps" : "reminders and jobs";
     }
 
-    /** The names of those that have been complete, and so may be written to a shared store as a whole. */
+    /** The names of the states that have been complete, and so may be written to a shared store as a whole. */
     public List<String> completeNames() {
         return NAMES.stream()
                 .filter(name -> {
@@ -41,12 +41,12 @@ public record DurableStates(SyncView maps, SyncView reminders) {
                 .toList();
     }
 
-    /** The phase of the one that is behind. */
+    /** The phase of the state that is behind. */
     public SyncView.Phase phase() {
         return maps.phase().compareTo(reminders.phase()) < 0 ? maps.phase() : reminders.phase();
     }
 
-    /** How much they hold, as a part of a sentence, such as {@code 2 map entries and 1 removal}. */
+    /** How much the states hold, as a part of a sentence, such as {@code 2 map entries and 1 removal}. */
     public String counts() {
         int tasks = reminders.entries() - reminders.tombstones();
         String list = Stream.of(
@@ -58,12 +58,12 @@ public record DurableStates(SyncView maps, SyncView reminders) {
         return list.isEmpty() ? "no entries" : list.replaceFirst(", (?!.*,)", " and ");
     }
 
-    /** Whether something holds for both. */
+    /** Whether a condition holds for both states. */
     public boolean all(Predicate<SyncView> condition) {
         return condition.test(maps) && condition.test(reminders);
     }
 
-    /** The sum of one of their numbers. */
+    /** The sum of a number over both states. */
     public long sum(ToLongFunction<SyncView> number) {
         return number.applyAsLong(maps) + number.applyAsLong(reminders);
     }
@@ -78,7 +78,7 @@ public record DurableStates(SyncView maps, SyncView reminders) {
                 .reduce((first, second) -> first + " " + second);
     }
 
-    /** Why this node cannot be synchronized while one of them is full, and what to do. */
+    /** Why this node cannot be synchronized while a state is full, and what to do. */
     public String tooLarge() {
         return "This node cannot hold the maps and reminders of its cluster: "
                 + maps.memory().exhaustedMessage()

@@ -65,7 +65,7 @@ final class SqliteLibrary {
     /** Returns null if it works. */
     private static @Nullable NodeStartException load(NativeDirectory directory) {
         try {
-            // The driver would do that, too, but never again after a failure.
+            // The driver would load its library by itself, but never again after a failure.
             directory.initialize(() -> Class.forName("org.sqlite.SQLiteJDBCLoader")
                     .getMethod("initialize")
                     .invoke(null));

@@ -108,7 +108,7 @@ public final class SqliteStore implements EntryStore {
                 rewrite(rows);
             } else {
                 entries = rows.size();
-                // An earlier version leaves it when it is killed.
+                // An earlier version leaves SQLite's shared-memory file behind when it is killed.
                 files.delete(SecureFiles.sibling(file, "-shm"));
                 if (open().hasLegacyLayout()) {
                     rebuild(rows);
@@ -175,7 +175,7 @@ public final class SqliteStore implements EntryStore {
         close();
         try {
             if (Files.exists(SecureFiles.sibling(file, "-wal"))) {
-                // SQLite would apply it to the new file.
+                // SQLite would apply the old write-ahead log to the new file.
                 throw new IOException("its log cannot be written into it");
             }
             StagedFile.write(files, file, StagedFile.store(software, StoreFiles.changes(rows.entries(), true)));

@@ -113,7 +113,7 @@ public final class AdmissionController {
                         .log("{} {} {}", policy, admitted ? "admits" : "refuses", candidate.node());
                 return admitted;
             } catch (RuntimeException | Error e) {
-                // Once the time is up, or the node stops, it may throw because it was interrupted.
+                // After the timeout, or while the node stops, a policy may throw because it was interrupted.
                 if (expired || executor.isShutdown()) {
                     log.atDebug().setCause(e).log("The admission policy {} was interrupted", policy);
                 } else {

@@ -31,7 +31,7 @@ public final class AuthenticationFailures {
     /** Longer than a node skips an address at which it has met its own name. */
     private static final long DUPLICATE_QUIET_MILLIS = 360_000;
 
-    /** What restarts and scans cause, and what the problems of the database cover. */
+    /** The failures that restarts and port scans cause, and those that the problems of the database cover. */
     private static final Set<AuthFailure> IGNORED = EnumSet.of(
             AuthFailure.SELF,
             AuthFailure.NAME_MISMATCH,

@@ -33,7 +33,9 @@ public final class RefusalReporter {
     /** After this time without an entry dated in the future, the next one gets a new grace period. */
     private static final long CLOCK_PERIOD = 600_000;
 
-    /** How long such entries are not reported at first: usually it is over before an operator could act. */
+    /**
+     * How long entries dated in the future are not reported at first: they usually end before an operator could act.
+     */
     private static final long CLOCK_GRACE = 60_000;
 
     /** The frame needs the name of a replica; the text of the refusal says which one it was. */
@@ -76,7 +78,7 @@ public final class RefusalReporter {
     /**
      * Counts and reports a refusal.
      *
-     * @param clocksDiffer whether that is reported already, which explains entries dated in the future
+     * @param clocksDiffer whether clock skew is reported already, which explains entries dated in the future
      */
     public void onRefused(RefusedUpdate refused, boolean clocksDiffer, long now) {
         statistics.refused(refused.refusal()).increment();

@@ -112,7 +112,7 @@ public final class RevocationManager implements Revocations {
                         () -> new IllegalStateException("The node stopped before the revocation was written")));
     }
 
-    /** Every present and former key that this node knows of that one: all are revoked with its name. */
+    /** Every present and former key of a peer that this node knows: all are revoked with the peer's name. */
     private List<String> keysOf(NodeId node) {
         return trust.find(node).map(RevocationManager::keysOf).orElse(List.of());
     }

@@ -56,7 +56,7 @@ public final class ApplicationStreams implements StreamPort {
     private final BufferBudget budget;
     private final MemoryBudget memory;
 
-    /** For what the application writes without waiting: a quarter of the memory. */
+    /** The budget for what the application writes without waiting: a quarter of the memory. */
     private final MemoryBudget written;
 
     private final InFlightLimit limit = new InFlightLimit("new streams", MAX_OPENING);

@@ -34,7 +34,7 @@ public final class BroadcastQueue {
     /** How many are published at once, after which the loop does other work. */
     private static final int MAX_BATCH = 1_024;
 
-    /** How long one waits for a neighbour that stays congested, in milliseconds. Then that is sent only its id. */
+    /** How long a broadcast waits for a congested neighbour, in milliseconds. Then the neighbour gets only its id. */
     static final long MAX_WAIT_MILLIS = 1_000;
 
     private static final long RETRY_MILLIS = 5;

@@ -151,10 +151,10 @@ final class HandlerDispatcher {
         extraThreadPending = true;
         boolean started = false;
         try {
-            // It keeps that thread: nothing would give it another one.
+            // The mailbox keeps the extra thread without a time slice: nothing would give it another thread.
             started = runNested(() -> run(next, Long.MAX_VALUE));
         } finally {
-            // Also if no thread can be started, because the task of this mailbox spins until one of these happens.
+            // Also runs if no thread can be started: the mailbox's executor task spins until one branch has run.
             if (started) {
                 spareTasks.incrementAndGet();
             } else {
@@ -390,7 +390,7 @@ final class HandlerDispatcher {
 
     private boolean handleEach(Delivery batch, Mailbox mailbox) {
         for (boolean over = false; batch.remaining() > 0 && !batch.isCancelled(); over = mailbox.isSliceOver()) {
-            // Before another thread may go on with it.
+            // Cleared before another thread may go on with this mailbox.
             mailbox.current = null;
             if (over) {
                 batch.pause();

@@ -55,7 +55,7 @@ final class OneWayBatch extends LoopTask {
     private int count;
     private int bytes;
 
-    /** From when it is sent until it has ended. */
+    /** The call of this batch, from when the batch is sent until it has ended. */
     private @Nullable BatchCall call;
 
     /** A batch with its first message. */
@@ -174,7 +174,7 @@ final class OneWayBatch extends LoopTask {
             if (!alone || !from.tryHandOff(completions)) {
                 complete(completions, chunkSize);
             }
-            // Only now, so that those left are found if there was no memory for this.
+            // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
             first = next;
             count -= chunkSize;
         }
@@ -189,7 +189,7 @@ final class OneWayBatch extends LoopTask {
             size += counted.size;
             counted = counted.next();
         }
-        // First, so that their senders may send the next ones at once.
+        // Released first, so that the senders of these messages may send the next ones at once.
         limit.release(chunkSize, size);
         OneWayMessage cast = from;
         for (int i = 0; i < chunkSize && cast != null; i++) {
@@ -231,7 +231,7 @@ final class OneWayBatch extends LoopTask {
         void split(ByteBuffer run) {
             for (OneWayMessage cast = first; cast != null; cast = first) {
                 ByteBuffer payload = Objects.requireNonNull(Batch.next(run));
-                // If there is no memory for it, it fails with this batch, and so do those after it.
+                // If there is no memory for this call, its message and all later ones fail with this batch.
                 LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, cast);
                 first = cast.unlink();
                 count--;

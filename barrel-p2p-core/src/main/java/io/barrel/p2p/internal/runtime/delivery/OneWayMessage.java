@@ -10,10 +10,10 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> {
     /** Its charge against the limits, in bytes. */
     final int size;
 
-    /** How many there are up to this one. */
+    /** How many messages the batch has up to and including this one. */
     final int count;
 
-    /** The sum of the lengths of their payloads. */
+    /** The total length of the payloads up to and including this message's. */
     final int bytes;
 
     /** The previous message of the batch until the loop seals it; then the next one. */

@@ -57,14 +57,14 @@ final class OpenStream implements StreamChannel {
     /** Whether it is queued for sending on its lane. */
     boolean queued;
 
-    /** When it was complete at both ends. */
+    /** When the stream was complete at both ends. */
     long completedAt;
 
     /**
      * A stream that has begun.
      *
-     * @param written for what the application writes to all streams without waiting
-     * @param memory for what this node sends, which includes that
+     * @param written the budget for what the application writes to all streams without waiting
+     * @param memory the budget for all that this node sends, which includes {@code written}
      */
     OpenStream(
             StreamParameters terms,
@@ -171,7 +171,7 @@ final class OpenStream implements StreamChannel {
             return direct;
         }
 
-        /** What was written stays in the stream, and takes memory. */
+        /** A write cannot be cancelled: its bytes stay in the stream, and take memory. */
         @Override
         public boolean isCancellable() {
             return size == 0;
@@ -184,7 +184,7 @@ final class OpenStream implements StreamChannel {
 
         @Override
         public Exception rejectedException(String full) {
-            // What is missing now must not go unnoticed.
+            // The whole stream fails, so that the loss of the rejected call does not go unnoticed.
             fail(StreamFailure.OVERLOADED);
             return failure(new StreamAbort(StreamFailure.OVERLOADED, 0, false));
         }

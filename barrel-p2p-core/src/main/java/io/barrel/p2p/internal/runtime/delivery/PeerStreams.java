@@ -31,7 +31,7 @@ final class PeerStreams {
     /** How long a completed stream lingers to acknowledge retransmissions, in microseconds. */
     private static final long LINGER_MICROS = 10_000_000;
 
-    /** How many of them are kept. */
+    /** How many completed streams linger at most. */
     private static final int MAX_LINGERING = 1_024;
 
     private final Loop loop;
@@ -121,7 +121,7 @@ final class PeerStreams {
             try {
                 stream.state().onFrame(frame, now());
             } catch (MalformedInputException e) {
-                // Over the next link the same would come again.
+                // The stream fails, because the peer would send the same malformed frame over the next link.
                 stream.state().fail(StreamFailure.LOST, 0);
                 throw e;
             } finally {

@@ -22,7 +22,7 @@ final class CapacityMonitor {
     private final Loop loop;
     private final Problems problems;
 
-    /** Those of the latest refusals, by name. */
+    /** The limits that caused the latest refusals, by name. */
     private final Map<String, CapacityLimit> limits = new HashMap<>();
 
     /** The heap is also polled, because imports and other nodes fill it too. */

@@ -67,7 +67,9 @@ final class Displacement {
                 : Optional.of(BARRED);
     }
 
-    /** A member has refused a dial, or closed its link if that is null, because it knows a later incarnation. */
+    /**
+     * A member has refused a dial, or closed its link if {@code dial} is null, because it knows a later incarnation.
+     */
     void onRefused(Peer member, @Nullable DialRequest dial) {
         DialRequest asked = question;
         if (check(member.node()).isPresent()) {

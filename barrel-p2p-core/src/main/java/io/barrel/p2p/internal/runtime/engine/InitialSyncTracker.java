@@ -27,7 +27,7 @@ final class InitialSyncTracker {
     private volatile Stage stage = Stage.NOT_STARTED;
     private volatile long since;
 
-    /** The node dials another one, which is a contact the first time. */
+    /** This node dials a peer. The first dial goes to a contact, and starts the wait for its response. */
     void onDial(long now) {
         if (stage == Stage.NOT_STARTED) {
             since = now;

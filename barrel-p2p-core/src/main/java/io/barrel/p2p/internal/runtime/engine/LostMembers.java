@@ -39,7 +39,9 @@ final class LostMembers {
     /** When each was suspected or marked dead, oldest first. */
     private final Map<NodeId, Long> missing = new LruMap<>(MembershipEventLog.MAX_GONE);
 
-    /** Those that have left, or were revoked or replaced. They are not missed, and their return replaces nobody. */
+    /**
+     * The members that have left, or were revoked or replaced. They are not missed, and their return replaces nobody.
+     */
     private final Set<NodeId> retired = Collections.newSetFromMap(new LruMap<>(MembershipEventLog.MAX_GONE));
 
     LostMembers(Roster roster) {

@@ -195,7 +195,7 @@ public final class NodeContext {
         try {
             runtime.await(new CompletableFuture<>(), duration);
         } catch (TimeoutException | ExecutionException expected) {
-            // Nothing completes that future.
+            // The timeout ends the sleep, because nothing completes the awaited future.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the start was interrupted", e);

@@ -735,7 +735,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         feed(new NodeInput.ContactsTried(resultWithoutResponse(none), refusals));
     }
 
-    /** What follows if no contact has answered; {@code none} if there was none to try. */
+    /** The result of a search in which no contact has answered; {@code none} if there was no contact to try. */
     private ContactSearchResult resultWithoutResponse(boolean none) {
         if (!none || !context.discovery.isConclusive()) {
             return ContactSearchResult.UNANSWERED;

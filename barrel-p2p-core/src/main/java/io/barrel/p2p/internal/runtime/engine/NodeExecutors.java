@@ -33,7 +33,9 @@ public final class NodeExecutors {
      */
     private static final int CALLBACK_THREADS = 256;
 
-    /** The same for shards: by default, 32 groups may block in all their calls of {@code releasing}. */
+    /**
+     * Shard callbacks that may run at once: by default, 32 groups may block in all their calls of {@code releasing}.
+     */
     private static final int SHARD_THREADS = 2_048;
 
     /** Recurrences that are asked at once. They compute, and thousands may be due together. */
@@ -92,7 +94,7 @@ public final class NodeExecutors {
     /** Runs handlers of messages. */
     final ExecutorService handlers;
 
-    /** Runs handlers that others wait for, in addition to those that wait themselves. */
+    /** Runs the handlers of nested requests, while the threads of {@link #handlers} are blocked on their replies. */
     final ExecutorService nestedHandlers;
 
     /** Completes futures, and runs the stages that depend on them. */
@@ -189,7 +191,7 @@ public final class NodeExecutors {
      * @param graceExpired runs before callbacks are interrupted
      */
     void shutdown(ShutdownSteps steps, long graceMillis, Runnable graceExpired) {
-        // Others run again what does not end now.
+        // Other nodes run the jobs again that do not end in time.
         steps.step(() -> ExecutorShutdown.close(jobs, graceMillis));
         steps.step(() -> ExecutorShutdown.close(caches, graceMillis));
         steps.step(() -> ExecutorShutdown.close(streams, graceMillis));

@@ -95,7 +95,7 @@ final class SnapshotPublisher {
                 context.runtime.clock().instant());
     }
 
-    /** The node dials another one. */
+    /** This node dials a peer. */
     void onDial() {
         initialSync.onDial(context.loop.now());
     }
@@ -126,7 +126,7 @@ final class SnapshotPublisher {
     /** As {@link #publishViews}, if neither views nor links have changed. */
     void publishEvents() {
         if (machine.roster().view().count(MemberStatus.LEFT) != left) {
-            // One of them may be a peer whose link ended before it could announce that it leaves.
+            // A member that has left may be a peer whose link ended before it could announce its leave.
             publishViews();
         } else {
             publish();

@@ -49,7 +49,7 @@ final class SyncLog {
         if (notice instanceof SyncNotice.Changed) {
             onChanged(durableStates.get());
         } else if (notice instanceof SyncNotice.DroppedEarly dropped) {
-            // Otherwise a check reports it.
+            // If a member may have missed the tombstones, a check reports a problem instead.
             if (dropped.missedBy() == null) {
                 line(Level.INFO).log(dropped.describe(noun));
             }

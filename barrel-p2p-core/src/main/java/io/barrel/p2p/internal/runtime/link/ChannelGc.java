@@ -92,8 +92,8 @@ public final class ChannelGc {
         upSince = stillUp;
         unackedSince = stillUnacked;
         unackedSince.forEach((link, since) -> {
-            // What was unacknowledged 5 s ago still is: nothing has come since. It may have been so for longer, as
-            // while a stream is busy.
+            // Data that was unacknowledged 5 s ago still is, because nothing has arrived since. A link may have
+            // unacknowledged data for longer, as while a stream is busy.
             if (loop.now() - since >= MAX_SILENCE && link.silenceMillis() >= MAX_SILENCE) {
                 link.close(CloseReason.IDLE);
             }

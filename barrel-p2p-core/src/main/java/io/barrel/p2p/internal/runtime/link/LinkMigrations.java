@@ -25,7 +25,7 @@ public final class LinkMigrations {
     private final NodeStatistics statistics;
     private final InFlightLimit limit = new InFlightLimit("migrations", MAX_PENDING);
 
-    /** For these links. */
+    /** Creates an instance that migrates the links of this table. */
     public LinkMigrations(LinkTable links, LoopCallQueue requests, NodeStatistics statistics) {
         this.links = links;
         this.requests = requests;

@@ -33,7 +33,7 @@ public final class LinkPathQuery {
     private final LoopCallQueue requests;
     private final InFlightLimit limit = new InFlightLimit("queries of paths", MAX_PENDING);
 
-    /** For these links, which belong to that loop. */
+    /** Creates a query of the links of this table, which belongs to {@code loop}. */
     public LinkPathQuery(LinkTable links, Loop loop, LoopCallQueue requests) {
         this.links = links;
         this.loop = loop;

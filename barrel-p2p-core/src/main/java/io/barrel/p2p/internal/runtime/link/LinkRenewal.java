@@ -66,7 +66,7 @@ public final class LinkRenewal {
             scheduleRetry();
         }
         if (!link.dialled() && link.session().dialBack() && link.route().isEmpty()) {
-            // When the other end has seen this link come up.
+            // Dial back after a delay, when the other end has seen this link come up.
             loop.schedule(() -> links.renew(link.peer()), RETRY.firstMillis());
         }
     }

@@ -92,7 +92,7 @@ public final class LoopCall<T> extends LoopTask {
     /**
      * A request that the current thread makes.
      *
-     * @param limit gets its place back when the request has ended
+     * @param limit gets its permit back when the request has ended
      * @param size in bytes
      */
     LoopCall(LoopCallQueue requests, Task<T> task, InFlightLimit limit, int size) {
@@ -103,7 +103,7 @@ public final class LoopCall<T> extends LoopTask {
     /**
      * A request for which there is a future already.
      *
-     * @param limit gets its place back when the request has ended
+     * @param limit gets its permit back when the request has ended
      * @param size in bytes
      */
     public LoopCall(LoopCallQueue requests, Task<T> task, InFlightLimit limit, int size, HandoffFuture<T> future) {
@@ -183,7 +183,7 @@ public final class LoopCall<T> extends LoopTask {
     }
 
     private void completeFuture(@Nullable T value, @Nullable Throwable failure) {
-        // First, so that the caller may make the next request at once.
+        // Released first, so that the caller may make the next request at once.
         limit.release(size);
         if (failure == null) {
             future.complete(value);

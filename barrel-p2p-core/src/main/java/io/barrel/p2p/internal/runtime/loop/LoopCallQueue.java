@@ -69,7 +69,7 @@ public final class LoopCallQueue {
             closed = true;
             reject();
         } catch (OutOfMemoryError e) {
-            // The next task wakes the loop, which then takes this one, too.
+            // The next task that is posted wakes the loop, which then runs the queued tasks too.
             drainScheduled.set(false);
             throw e;
         }
@@ -156,7 +156,7 @@ public final class LoopCallQueue {
         task.run();
     }
 
-    /** Removes one that has ended. */
+    /** Removes a task that has ended from the list of started tasks. */
     void unlink(LoopTask task) {
         if (task.next != null) {
             task.next.prev = task.prev;

@@ -10,8 +10,8 @@ public enum SharedLimit {
     /** Messages that have not arrived or have no reply yet. */
     MESSAGES,
     /**
-     * The same for one address of one node: those to which most are in flight, by {@code messaging.queue-length} or
-     * {@code messaging.queue-bytes}.
+     * The messages in flight to one address of one node. The fullest such queue counts, measured against {@code
+     * messaging.queue-length} or {@code messaging.queue-bytes}.
      */
     QUEUE,
     /** Broadcasts that wait to be sent. */

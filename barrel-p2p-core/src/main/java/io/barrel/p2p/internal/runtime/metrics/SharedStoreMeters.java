@@ -13,7 +13,7 @@ public final class SharedStoreMeters {
 
     private SharedStoreMeters() {}
 
-    /** Registers them. */
+    /** Registers the meters. */
     public static void bindTo(MeterRegistry registry, SharedStoreView view, Clock clock) {
         Gauge.builder(PREFIX + "up", view, current -> current.problem().isEmpty() ? 1 : 0)
                 .description("1 if the last write to the database and the last reconciliation succeeded, else 0")

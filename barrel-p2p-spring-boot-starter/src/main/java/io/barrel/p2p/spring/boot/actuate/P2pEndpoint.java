@@ -63,7 +63,9 @@ public class P2pEndpoint {
         return OperationResponseBody.of(summary);
     }
 
-    /** Its path over HTTP, or null. Looked up once, at the first request: filters are created before endpoints. */
+    /**
+     * The endpoint's HTTP path, or null. Looked up once, at the first request: filters are created before endpoints.
+     */
     static Supplier<@Nullable String> path(ObjectProvider<PathMappedEndpoints> paths) {
         SingletonSupplier<Optional<String>> path = SingletonSupplier.of(
                 () -> Optional.ofNullable(paths.getIfAvailable()).map(all -> all.getPath(ID)));

@@ -17,7 +17,7 @@ final class WebRequestArguments {
     /** The name of the selector in {@link P2pEndpointWebExtension}. */
     private static final String PATH = "path";
 
-    /** The last two are Spring Security's. */
+    /** The parameters that are not meant for an operation. The last two are Spring Security's. */
     private static final Set<String> NO_OPTIONS = Set.of(PATH, EndpointOperations.ON_NODE, "_csrf", "access_token");
 
     private final Map<String, @Nullable Object> arguments;

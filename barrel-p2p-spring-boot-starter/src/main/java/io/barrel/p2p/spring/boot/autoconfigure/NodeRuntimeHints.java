@@ -30,7 +30,7 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
                         classLoader, "org.sqlite.jdbc4.JDBC4Connection", MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS)
                 .registerTypeIfPresent(classLoader, "org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS)
                 .registerTypeIfPresent(classLoader, "org.sqlite.util.OSInfo", MemberCategory.INVOKE_PUBLIC_METHODS);
-        // Its package differs between JDKs.
+        // The class of the random number generator is looked up, because its package differs between JDKs.
         hints.reflection()
                 .registerType(new QuicRuntime().random().getClass(), MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS)
                 .registerTypeIfPresent(

@@ -22,7 +22,7 @@ final class OnSwitchCondition extends SpringBootCondition {
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         if (metadata instanceof ClassMetadata type
                 && type.getClassName().equals(P2pAutoConfiguration.class.getName())) {
-            // There will be no node to report it.
+            // An invalid switch is logged here, because there will be no node to report it.
             Switches.problem(context.getEnvironment(), Switches.NODE)
                     .ifPresent(problem -> LoggerFactory.getLogger(P2pAutoConfiguration.class)
                             .warn("No node is started: {} {}", problem.cause(), problem.fix()));

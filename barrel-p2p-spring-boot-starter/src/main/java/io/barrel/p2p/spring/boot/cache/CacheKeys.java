@@ -162,7 +162,7 @@ final class CacheKeys {
         private @Nullable String ofJdk(Object part, int depth) {
             if ((part instanceof SortedSet<?> set && set.comparator() != null)
                     || (part instanceof SortedMap<?, ?> map && map.comparator() != null)) {
-                // Equal by its comparator.
+                // A sorted collection decides equality by its comparator, which is unknown here.
                 return null;
             }
             if (part instanceof Set<?> set) {
@@ -193,7 +193,7 @@ final class CacheKeys {
             return named ? part.toString() : null;
         }
 
-        @SuppressWarnings("JavaUtilDate") // the key is one
+        @SuppressWarnings("JavaUtilDate") // the key is a Date
         private static long millis(Date date) {
             return date.getTime();
         }

@@ -15,7 +15,7 @@ class CacheStore {
 
     private final Cache cache;
 
-    /** JCache and other providers have it, and unlike a get it does not renew the idle time of an entry. */
+    /** The native cache's {@code containsKey}, if any, as in JCache. Unlike a get, it does not renew the idle time. */
     private final @Nullable Method containsKey;
 
     CacheStore(Cache cache) {
@@ -69,7 +69,7 @@ class CacheStore {
         return cache.getNativeCache() instanceof ConcurrentMap<?, ?> map && !map.isEmpty();
     }
 
-    /** The keys that it has before it is shared. If it cannot list them, it is cleared. */
+    /** The keys that the cache has before it is shared. A cache that cannot list its keys is cleared. */
     Collection<?> initialKeys() {
         if (cache.getNativeCache() instanceof ConcurrentMap<?, ?> map) {
             return map.keySet();

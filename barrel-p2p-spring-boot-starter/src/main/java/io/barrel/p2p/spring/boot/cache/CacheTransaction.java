@@ -25,17 +25,17 @@ final class CacheTransaction {
         return Transactions.isActive() ? CacheSynchronization.current() : null;
     }
 
-    /** What it reads may be as old as this: from a snapshot of the database, or from a persistence context. */
+    /** The transaction's start. Its reads may be that old: from a database snapshot, or a persistence context. */
     long start() {
         return start;
     }
 
-    /** Whether what it reads may still be rolled back. */
+    /** Whether what the transaction reads may still be rolled back. */
     boolean mayReadUncommitted() {
         return !readOnly && !committed;
     }
 
-    /** Null if it has none for that cache. */
+    /** The transaction's pending changes to a cache; null if it has none. */
     @Nullable
     PendingChanges changesIfAny(TransactionalCache cache) {
         return changes.get(cache);

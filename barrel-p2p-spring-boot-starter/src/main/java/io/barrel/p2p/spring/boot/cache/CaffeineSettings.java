@@ -19,7 +19,7 @@ record CaffeineSettings(
         ObjectProvider<CacheLoader<Object, Object>> loader,
         ObjectProvider<CacheManagerCustomizer<?>> customizers) {
 
-    /** Applies all, to the manager that takes the place of Spring Boot's. */
+    /** Applies all settings to the manager that takes the place of Spring Boot's. */
     void applyAll(CaffeineCacheManager manager) {
         applyBuilder(manager, caffeine.getIfAvailable(), spec.getIfAvailable());
         loader.ifAvailable(manager::setCacheLoader);
@@ -30,8 +30,8 @@ record CaffeineSettings(
     }
 
     /**
-     * Applies them to a manager that the application constructs. It may have several, so a loader is not applied, nor
-     * one of several beans, and the names do not exclude other caches.
+     * Applies the settings to a manager that the application constructs. The application may have several managers, so
+     * no loader is applied, a bean only if it is unique, and the configured names do not exclude other caches.
      */
     void applyDefaults(CaffeineCacheManager manager) {
         applyBuilder(manager, caffeine.getIfUnique(), spec.getIfUnique());

@@ -23,7 +23,7 @@ record HashedKey(
      */
     record Schema(String name, KeyHash type, KeyHash version) {
 
-        /** Stands for the types that a cache has not seen. Its first half is that of each {@link #type}. */
+        /** Stands for the types that a cache has not seen. Every {@link #type} has the same first half. */
         static final KeyHash UNKNOWN = new KeyHash(-2, 0);
 
         static Schema of(String name, String version) {

@@ -97,8 +97,9 @@ final class InFlightLoads {
     }
 
     /**
-     * Fails instead of a deadlock: if a load is that of this thread, or waits for one, directly or through others. No
-     * thread begins to wait meanwhile, so what the caller of an unfinished load waits for, it needs for that load.
+     * Throws instead of deadlocking if a load runs on this thread, or waits for such a load, directly or through
+     * others. No thread begins to wait during the check, so if the caller of an unfinished load waits for another load,
+     * the first load depends on the second.
      */
     private void checkNoCycle(Load first) {
         Set<Thread> seen = new HashSet<>();

@@ -96,7 +96,7 @@ final class P2pCache implements CacheHandle {
         ValueWrapper wrapper = get(key);
         Object value = wrapper == null ? null : wrapper.get();
         if (wrapper != null && value == null) {
-            // The caller cannot distinguish it from a miss.
+            // The caller cannot distinguish a cached null from a miss.
             missed(key);
         }
         if (value != null && type != null && !type.isInstance(value)) {
@@ -117,7 +117,7 @@ final class P2pCache implements CacheHandle {
         }));
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as the caller says
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller chooses the type
     private static <T> @Nullable T unwrap(@Nullable ValueWrapper wrapper) {
         return wrapper == null ? null : (T) wrapper.get();
     }

@@ -47,7 +47,7 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
     private final Function<String, Settings> settings;
 
     // What the superclass builds caches from, and does not expose.
-    /** Null if they are built from a {@link Caffeine}, which cannot be copied. */
+    /** Caffeine's specification; null if caches are built from a {@link Caffeine}, which cannot be copied. */
     private volatile @Nullable String specification = "";
 
     private volatile @Nullable AsyncCacheLoader<Object, Object> loader;

@@ -22,7 +22,7 @@ final class PendingChanges {
     private Map<Object, Entry> entries = new LinkedHashMap<>();
     private boolean cleared;
 
-    /** All changes of the cache after the first time and up to the second are this transaction's own. */
+    /** All changes of the cache after this time and up to {@link #localUntil} are this transaction's own. */
     private long localAfter = Long.MAX_VALUE;
 
     private long localUntil = Long.MAX_VALUE;

@@ -26,7 +26,7 @@ final class PlainEvictionBus implements EvictionBus {
         this.evictions = evictions;
     }
 
-    /** Sends the first, which names the key. */
+    /** Sends only the first eviction of the list, which names the key. */
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // what cannot be sent now is sent later
     public void publish(List<Eviction> published) {

@@ -20,7 +20,7 @@ final class ProvisionalKeys {
     private final Consumer<Object> evict;
     private final Deque<Entry> entries = new ArrayDeque<>();
 
-    /** Written with the lock, read without. */
+    /** Whether there are provisional keys. Written with the lock, read without. */
     private volatile boolean any;
 
     private record Entry(Object key, long deadline) {}

@@ -21,7 +21,7 @@ final class RecentEvictions {
     private final Table local = new Table();
     private final Table remote = new Table();
 
-    /** Written with the lock, read without. */
+    /** The time of the latest change. Written with the lock, read without. */
     private volatile long latest = NEVER;
 
     /**

@@ -28,8 +28,8 @@ final class RecentPuts {
     private record LastPut(long time, long validUntil) {}
 
     /**
-     * The current thread changes the cache. Returns whether it made the previous change too: then what it puts is later
-     * than that, for any object.
+     * Records that the current thread changes the cache. Returns whether this thread made the previous change too: then
+     * any object that it puts counts as later than that change.
      */
     synchronized boolean recordChange() {
         long previous = lastWriter;

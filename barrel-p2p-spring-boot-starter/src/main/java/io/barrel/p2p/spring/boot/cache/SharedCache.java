@@ -36,7 +36,7 @@ final class SharedCache {
     private final RecentPuts puts = new RecentPuts();
     private final ProvisionalKeys provisional = new ProvisionalKeys(this::evictLocally);
 
-    /** Of all keys that it ever hashed, by {@link Schema#type}. */
+    /** The schemas of all keys that this cache ever hashed, by {@link Schema#type}. */
     private final Map<KeyHash, Schema> schemas = new ConcurrentHashMap<>();
 
     private volatile boolean used;
@@ -67,7 +67,7 @@ final class SharedCache {
         return store;
     }
 
-    /** Whether it ever had a value. Those that bypass it count once they are read through it. */
+    /** Whether this cache ever had a value. Values that bypass it count once they are read through it. */
     boolean isUsed() {
         return used;
     }
@@ -306,7 +306,8 @@ final class SharedCache {
             warnings.schemaDiffers(name, schema.name());
             clearLocally();
         } else if (schema == null && Schema.isType(hash)) {
-            // It may be one of ours, renamed and changed by another release. No warning: it may just be unused here.
+            // The type may be one of this node's key types, renamed and changed by another release. No warning: the
+            // type may just be unused here.
             recent.addRemote(Schema.UNKNOWN, hash);
             if (!schemas.isEmpty()) {
                 clearLocally();

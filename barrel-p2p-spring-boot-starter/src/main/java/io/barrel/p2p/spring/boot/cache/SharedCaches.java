@@ -23,20 +23,23 @@ import org.springframework.cache.support.NoOpCache;
  */
 final class SharedCaches implements AutoCloseable {
 
-    /** For further caches that only other nodes use, each eviction counts as one of all their keys. */
+    /** How many caches that only other nodes use are tracked. In further ones, any eviction counts for all keys. */
     private static final int MAX_UNUSED = 16;
 
     private final CacheWarnings warnings;
     private final EvictionBus bus;
     private final Subscription subscription;
 
-    /** Holds no value. It is cleared with all caches, and passes that time to caches created later. */
+    /** Stands for all caches, and holds no value. Caches that are created later inherit when it was last cleared. */
     private final TransactionalCache all;
 
     // Guarded by this.
     private final Map<String, TransactionalCache> used = new TreeMap<>();
 
-    /** They record evictions, because a transaction or a put may have begun before the first use of its cache. */
+    /**
+     * The caches that only other nodes have used. They record evictions, because a transaction or a put may have begun
+     * before the first use of its cache.
+     */
     private final Map<String, TransactionalCache> unused = new HashMap<>();
 
     /** Without the beans of a node, problems are only logged. */
@@ -146,7 +149,7 @@ final class SharedCaches implements AutoCloseable {
         if (key == null) {
             cache.clear();
         } else if (cache.shared().store().isJCache()) {
-            // It may have a key type, and reject a string.
+            // A JCache may have a key type, and reject a string.
             cache.shared().evictByText(key);
         } else {
             cache.evict(key);

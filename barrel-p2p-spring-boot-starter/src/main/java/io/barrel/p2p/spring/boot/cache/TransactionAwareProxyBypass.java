@@ -20,7 +20,7 @@ final class TransactionAwareProxyBypass implements BeanPostProcessor {
                 : bean;
     }
 
-    /** Of the type that the application has declared. */
+    /** A proxy that only delegates. It has the type that the application has declared for its bean. */
     private static final class Transparent extends TransactionAwareCacheManagerProxy {
 
         private final CacheManager target;

@@ -36,7 +36,7 @@ final class ValueHashes {
     private static final int MAX_OBJECTS = 100_000;
     private static final int MAX_DEPTH = 64;
 
-    /** Their text shows their whole state, as does that of boxed primitives and of {@code java.time}. */
+    /** The classes whose text shows their whole state, as does that of boxed primitives and of {@code java.time}. */
     private static final Set<Class<?>> TEXTUAL = Set.of(
             String.class,
             BigDecimal.class,
@@ -98,7 +98,7 @@ final class ValueHashes {
         }
     }
 
-    @SuppressWarnings("JavaUtilDate") // the value is one
+    @SuppressWarnings("JavaUtilDate") // the value may be a Date
     private void addParts(Object value, Class<?> type) throws ReflectiveOperationException {
         if (type.isArray()) {
             addAll(Arrays.asList(ObjectUtils.toObjectArray(value)), true);

@@ -15,7 +15,7 @@ final class WritesInProgress {
 
     private final List<Write> writes = new ArrayList<>();
 
-    /** Those that a change has overtaken. Written with the lock, read without. */
+    /** The writes that a change has overtaken. Written with the lock, read without. */
     private volatile List<Write> overtaken = List.of();
 
     /** One write, which equals no other. */

@@ -32,7 +32,9 @@ final class CallWhileBeansAreMadeFailureAnalyzer extends AbstractFailureAnalyzer
                         tooEarly);
     }
 
-    /** All exceptions for this reason have this text, whatever their type. */
+    /**
+     * Whether a call failed because the node had not started. All such exceptions have this text, whatever their type.
+     */
     private static boolean isTooEarly(Throwable failure) {
         String message = failure.getMessage();
         return message != null && message.startsWith("Cannot ") && message.contains("this node has not started yet");

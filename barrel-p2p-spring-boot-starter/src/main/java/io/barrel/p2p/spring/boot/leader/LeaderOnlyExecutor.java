@@ -31,7 +31,10 @@ final class LeaderOnlyExecutor implements Drainable {
     private final Supplier<LeaderElection> leaders;
     private final Supplier<Stream<Candidacy>> given;
 
-    /** By election, once for each time that it was entered. The lists are never empty, and are replaced as a whole. */
+    /**
+     * The candidacies by election, one for each call of {@link #enter}. The lists are never empty, and are replaced as
+     * a whole.
+     */
     private final Map<String, List<Candidacy>> candidacies = new ConcurrentHashMap<>();
 
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();

@@ -44,7 +44,7 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
                 new AnnotationMatchingPointcut(null, LeaderOnly.class, true), new LeaderOnlyInterceptor(beans, work));
         setProxyTargetClass(proxyTargetClass);
         setBeforeExistingAdvisors(true);
-        // After those of transactions, before those of @Async and @Scheduled, which come last.
+        // After the post-processor of transactions, before those of @Async and @Scheduled, which come last.
         setOrder(Ordered.LOWEST_PRECEDENCE - 1);
     }
 

@@ -22,7 +22,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
 
     private final Supplier<LeaderOnlyExecutor> work;
 
-    /** By the name of each election, the method that asks for most. */
+    /** By the name of each election, the method that asks for the strictest guarantee. */
     private final Map<String, Candidate> elections = new TreeMap<>();
 
     private record Candidate(String method, Guarantee guarantee) {}

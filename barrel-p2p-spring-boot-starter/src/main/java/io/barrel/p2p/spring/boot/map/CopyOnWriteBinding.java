@@ -28,7 +28,7 @@ final class CopyOnWriteBinding implements ConfigurationPropertiesBindHandlerAdvi
 
     private static final ThreadLocal<Boolean> live = new ThreadLocal<>();
 
-    /** Applies to the beans that this thread binds meanwhile. */
+    /** Runs a binding during which this thread binds into copies of maps and collections. */
     static void during(Runnable binding) {
         live.set(true);
         try {

@@ -30,7 +30,7 @@ final class OriginalValues {
     /** The number of elements of the bean's prefix. */
     private final int prefix;
 
-    /** Of each property of the bean, or of a nested object, at or below which there is a live property. */
+    /** The original value of each property, also of a nested object, at or below which there is a live property. */
     private final Map<ConfigurationPropertyName, Optional<Object>> originals = new HashMap<>();
 
     OriginalValues(int prefix) {
@@ -58,7 +58,7 @@ final class OriginalValues {
         return value instanceof Collection<?> elements ? new ArrayList<>(elements) : value;
     }
 
-    /** A nested object such as binding is about to create. */
+    /** A new nested object, as binding is about to create it; null without a default constructor. */
     private static @Nullable Object defaults(BeanProperty property) {
         Class<?> type = property.type().toClass();
         boolean creatable =

@@ -80,7 +80,10 @@ public final class P2pMaps {
         return open(name, keys, values);
     }
 
-    /** The same for values of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
+    /**
+     * As {@link #map(String, Class, Class)}, for values of a generic type: {@code new
+     * ParameterizedTypeReference<List<Price>>() {}}.
+     */
     public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keys, ParameterizedTypeReference<V> values) {
         return open(name, keys, values.getType());
     }
@@ -123,7 +126,7 @@ public final class P2pMaps {
                 : knownMap.values().typed(value);
     }
 
-    /** The same for a value that an operator has given as bytes. */
+    /** A value that an operator has given as bytes. Checked if this application has opened the map. */
     ByteBuffer value(String map, byte[] value) throws PayloadException {
         Known formats = known.get(map);
         if (formats != null) {

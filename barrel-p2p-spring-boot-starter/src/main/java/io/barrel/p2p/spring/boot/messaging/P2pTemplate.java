@@ -118,7 +118,10 @@ public final class P2pTemplate {
         return request(to, address, payload, reply, timeout);
     }
 
-    /** The same for a reply of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
+    /**
+     * As {@link #request(NodeId, String, Object, Class)}, for a reply of a generic type:
+     * {@code new ParameterizedTypeReference<List<Price>>() {}}.
+     */
     public <T> CompletionStage<@Nullable T> request(
             NodeId to, String address, @Nullable Object payload, ParameterizedTypeReference<T> reply) {
         return request(to, address, payload, reply, timeout);
@@ -137,7 +140,10 @@ public final class P2pTemplate {
         return sendRequest(to, address, payloads.of(payload), reply, timeout);
     }
 
-    /** The same for a reply of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
+    /**
+     * As {@link #request(NodeId, String, Object, Class, Duration)}, for a reply of a generic type:
+     * {@code new ParameterizedTypeReference<List<Price>>() {}}.
+     */
     public <T> CompletionStage<@Nullable T> request(
             NodeId to,
             String address,
@@ -167,7 +173,10 @@ public final class P2pTemplate {
         return sendRequests(address, payload, reply, timeout);
     }
 
-    /** The same for replies of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
+    /**
+     * As {@link #requestAll(String, Object, Class, Duration)}, for replies of a generic type:
+     * {@code new ParameterizedTypeReference<List<Price>>() {}}.
+     */
     public <T> CompletionStage<List<MemberReply<T>>> requestAll(
             String address, @Nullable Object payload, ParameterizedTypeReference<T> reply, Duration timeout) {
         return sendRequests(address, payload, reply.getType(), timeout);

@@ -24,7 +24,7 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
      * The job that calls a method, and throws what it throws.
      *
      * @param limit applies the admission to its job or topic
-     * @throws InvalidMethodException if it cannot run exactly once, and is to
+     * @throws InvalidMethodException if {@code exactlyOnce} is set, but the method cannot run exactly once
      */
     static MethodJob of(
             AnnotatedMethod method, BeanMethod<Occurrence> bound, boolean exactlyOnce, Consumer<RunAdmission> limit) {

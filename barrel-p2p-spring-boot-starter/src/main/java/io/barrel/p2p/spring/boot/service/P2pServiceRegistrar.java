@@ -35,9 +35,9 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Offers the {@link P2pService} beans while the application accepts traffic. Before that, only it can call them.
- * Spring's lifecycle and the threads that change the readiness call it, and its monitor guards the registrations. The
- * services are collected before the start.
+ * Offers the {@link P2pService} beans while the application accepts traffic. Before that, only this node can call them.
+ * Spring's lifecycle and the threads that change the readiness call this registrar, and its monitor guards the
+ * registrations. The services are collected before the start.
  */
 final class P2pServiceRegistrar extends BeanRegistrar {
 
@@ -144,7 +144,10 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         }
     }
 
-    /** Spares clients, which are proxies, subclasses of a concrete class, and a fallback beside the real service. */
+    /**
+     * Reports a bean whose annotation is only on an interface or abstract class. Ignores clients, which are proxies,
+     * and a fallback beside the real service.
+     */
     private void warnOfAnnotatedSupertype(String bean, Class<?> type) {
         Object source = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
                 .get(P2pService.class)

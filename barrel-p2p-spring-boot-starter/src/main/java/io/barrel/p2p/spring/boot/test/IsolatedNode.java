@@ -53,7 +53,7 @@ final class IsolatedNode implements DisposableBean {
         Assert.state(node().synchronization().await(PATIENCE), "The node is not synchronized after its restart");
     }
 
-    /** Equal for the nodes of one cluster: its generated name with a database, and without one this lone node. */
+    /** A key that is equal for the nodes of one cluster: the generated name with a database, otherwise this object. */
     private Object cluster() {
         boolean named = context.getBeanNamesForType(TestClusterName.class).length > 0;
         return named ? context.getBean(BarrelP2pConfig.class).clusterName() : this;

@@ -23,7 +23,7 @@ final class TestClusterName implements DisposableBean {
 
     private static final String PREFIX = "p2p-test-";
 
-    @SuppressWarnings("TimeInStaticInitializer") // it is meant to be that of the first test
+    @SuppressWarnings("TimeInStaticInitializer") // the time of the first test is intended
     private static final String OF_JVM = PREFIX + Instant.now().getEpochSecond() + "-" + UUID.randomUUID() + "-";
 
     /** A JVM that was killed, or had no open context at its exit, leaves rows. Later tests delete them at this age. */

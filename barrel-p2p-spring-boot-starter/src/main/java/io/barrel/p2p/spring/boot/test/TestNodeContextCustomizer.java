@@ -42,7 +42,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
 
     private static final String CLUSTER_NAME = P2pProperties.PREFIX + ".cluster-name";
 
-    /** By name, because nothing imports its package. */
+    /** The class is named as text, because no other package may import {@code autoconfigure}. */
     private static final String CONNECTION_DETAILS = "io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails";
 
     /** A test that sets one of these joins other nodes, and needs their cluster name. */
@@ -72,7 +72,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
             RootBeanDefinition directory = new RootBeanDefinition(TestDirectory.class);
             directory.setLazyInit(true);
             registry.registerBeanDefinition(DIRECTORY, directory);
-            // Only at that point all properties of the test are set.
+            // Only when post-processors run are all properties of the test set.
             context.addBeanFactoryPostProcessor(beans -> isolate(beans, context));
             context.addApplicationListener(new ScheduledWorkNotice(context));
         }
@@ -123,7 +123,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         }
     }
 
-    /** Not by the property, because the application may set the name in its code. */
+    /** Renames the cluster in the configuration bean, not by the property: the application may set the name in code. */
     private static void renameCluster(ConfigurableListableBeanFactory beans, boolean shared) {
         RootBeanDefinition name = new RootBeanDefinition(TestClusterName.class);
         name.getConstructorArgumentValues().addIndexedArgumentValue(0, shared);

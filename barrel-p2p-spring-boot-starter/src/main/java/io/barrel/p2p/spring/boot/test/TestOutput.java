@@ -29,8 +29,9 @@ record TestOutput(Set<Path> directories) {
     }
 
     /**
-     * Finds both from the class directory. Maven has one for both. Gradle has {@code classes/java/test} and
-     * {@code resources/test}, and IntelliJ IDEA has {@code test/classes} and {@code test/resources}.
+     * Finds the directories of classes and resources from the class directory. Maven has one directory for both. Gradle
+     * has {@code classes/java/test} and {@code resources/test}, and IntelliJ IDEA has {@code test/classes} and {@code
+     * test/resources}.
      */
     static TestOutput beside(Path classes) {
         return new TestOutput(Set.of(

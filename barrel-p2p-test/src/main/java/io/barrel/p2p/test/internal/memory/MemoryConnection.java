@@ -112,7 +112,7 @@ final class MemoryConnection {
         return Objects.requireNonNull(other, "not connected");
     }
 
-    /** Sets the other end. Whether it knows this one shows when it sends something. */
+    /** Sets the other end. Only a packet from that end shows whether it knows this end. */
     void setPeer(MemoryConnection end) {
         other = end;
         checkIdle();

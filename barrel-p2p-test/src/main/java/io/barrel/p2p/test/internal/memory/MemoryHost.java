@@ -109,7 +109,7 @@ public final class MemoryHost implements TestHost {
         diskThreads.values().forEach(thread -> thread.setBlocked(hanging));
     }
 
-    /** The same over restarts, whatever the directory. */
+    /** The host's one store, which survives restarts; the directory is ignored. */
     @Override
     public MemoryStore store(Path dataDirectory) {
         return store;

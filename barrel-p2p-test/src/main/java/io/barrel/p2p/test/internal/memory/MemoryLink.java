@@ -206,7 +206,7 @@ final class MemoryLink extends AuthenticatedLink {
         } else if (message instanceof MemoryMessage.GoodbyeAck) {
             onGoodbyeAck();
         } else if (message instanceof MemoryMessage.Authentication || message instanceof MemoryMessage.ControlStream) {
-            // It was sent before the link was up, and is too late.
+            // The message was sent before the link was up, and is too late.
         } else {
             throw new UnhandledCaseException(message);
         }

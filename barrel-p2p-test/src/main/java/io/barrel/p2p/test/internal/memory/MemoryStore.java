@@ -46,7 +46,7 @@ public final class MemoryStore implements EntryStore {
         lost = true;
     }
 
-    /** What it has, by the part. */
+    /** The stored entries, by replicated state. */
     @Override
     public synchronized StoredEntries load() {
         lost = false;
@@ -129,6 +129,6 @@ public final class MemoryStore implements EntryStore {
 
     @Override
     public void close() {
-        // What it has is for the next start.
+        // The entries are kept for the next start.
     }
 }

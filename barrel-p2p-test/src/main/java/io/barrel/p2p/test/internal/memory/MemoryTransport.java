@@ -214,7 +214,7 @@ final class MemoryTransport implements Transport {
     void closed(MemoryConnection connection) {
         open.remove(connection);
         if (!connection.dialled()) {
-            // Kept until no repeated first packet can open it again.
+            // The accepted connection is remembered until no repeated first packet can open it again.
             loop.schedule(() -> accepted.remove(connection.other()), MemoryDial.INITIAL_PACKET_LIFETIME);
         }
     }

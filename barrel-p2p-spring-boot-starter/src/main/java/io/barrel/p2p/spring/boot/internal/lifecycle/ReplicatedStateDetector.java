@@ -56,7 +56,7 @@ final class ReplicatedStateDetector {
 
     boolean exists() {
         return context.getEnvironment().getProperty("spring.main.lazy-initialization", Boolean.class, false)
-                // These two are lazy: if they exist, they were requested.
+                // These two beans are lazy: if they exist, they were requested.
                 || beans.containsSingleton("p2pMaps")
                 || beans.containsSingleton("p2pTypedReminders")
                 || users().stream().anyMatch(ReplicatedStateUser::usesState)

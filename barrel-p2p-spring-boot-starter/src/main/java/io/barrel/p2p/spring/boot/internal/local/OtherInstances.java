@@ -32,7 +32,8 @@ public final class OtherInstances {
         if (theirs != null) {
             return theirs.equals(own);
         }
-        // An application that has no name or replaces its metadata. It may be this one if this one is silent too.
+        // The other application has no name, or replaces its metadata. It may be this application if this node
+        // publishes no name either.
         Scope named = NodeNames.scopeOf(other.node(), self.node(), scope);
         return own == null
                 ? !scope.isOtherApplication(named)

@@ -63,7 +63,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
             try {
                 return readers.computeIfAbsent(readings.get(1), this::reader).read(payload);
             } catch (DatabindException again) {
-                // The failure of the bound names the cause. That of Object only says that a map is no such object.
+                // The failure to read the bound names the cause. The failure with Object only says that a map has the
+                // wrong type.
                 DatabindException ofBound = readings.get(0).equals(type) ? e : again;
                 ofBound.addSuppressed(ofBound == e ? again : e);
                 throw ofBound;

@@ -51,7 +51,9 @@ public final class PayloadCheck {
 
     private static final int FIRST_SAMPLES = 32;
 
-    /** A prime, so that it does not keep step with messages that alternate. */
+    /**
+     * One in this many messages is compared. A prime, so that samples do not keep step with messages that alternate.
+     */
     private static final int SAMPLE_INTERVAL = 101;
 
     /** How many levels of a message, and how many elements of each container, are searched for a new class. */
@@ -70,7 +72,7 @@ public final class PayloadCheck {
     private final Map<Class<?>, AtomicLong> sent = new ConcurrentHashMap<>();
     private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
 
-    /** For each class of which a complete object has arrived whole, whether that holds for all its objects. */
+    /** For each class of which a fully populated object has survived JSON, whether all its objects will. */
     private final Map<Class<?>, Boolean> sound = new ConcurrentHashMap<>();
 
     PayloadCheck(JacksonPayloadConverter converter, JsonMapper mapper, BeanFactory beans) {
@@ -252,7 +254,10 @@ public final class PayloadCheck {
         return reasons.stream().findFirst();
     }
 
-    /** What the JSON of an object holds is no loss, unless this application reads that object as its own class. */
+    /**
+     * Turns the loss of a field that is written to JSON into advice, unless this application itself reads the object's
+     * class: an unknown receiver may declare a class that reads the field.
+     */
     List<PayloadDifference> forUnknownReceiver(Object sent, List<PayloadDifference> differences) {
         if (differences.isEmpty() || isReceived(sent.getClass())) {
             return differences;
@@ -306,7 +311,7 @@ public final class PayloadCheck {
                 : shapes.computeIfAbsent(type, key -> new JsonShape(mapper.constructType(key), mapper, allFields));
     }
 
-    /** Those of a type and of the types nested in it. */
+    /** The shapes of a type and of the types nested in it. */
     private Stream<JsonShape> shapes(Type root) {
         List<Type> types = new ArrayList<>(List.of(root));
         for (int i = 0; i < types.size() && i < MAX_TYPES; i++) {

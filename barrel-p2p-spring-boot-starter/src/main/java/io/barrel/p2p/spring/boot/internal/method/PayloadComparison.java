@@ -76,7 +76,7 @@ final class PayloadComparison {
         if (sent == read || ++values > MAX_VALUES || depth > MAX_DEPTH || isEqualJdkValue(sent, read)) {
             equal = true;
         } else if (mayBeLazy(sent) && (mayBeLazy(read) ? !transferred : isEmpty(read))) {
-            // Nothing shows that Jackson has loaded it, so it stays closed.
+            // Nothing shows that Jackson has loaded the lazy value, so the comparison does not read it.
             equal = transferred;
             complete = false;
         } else if (sent == null || read == null) {

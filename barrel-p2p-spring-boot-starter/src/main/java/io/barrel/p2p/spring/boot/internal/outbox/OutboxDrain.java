@@ -32,7 +32,7 @@ final class OutboxDrain {
     /** Rows that this node cannot apply. They stay. */
     int skipped;
 
-    /** The id of one of them, and the reason. */
+    /** The id of one skipped row, and the reason why it was skipped. */
     String skippedExample = "";
 
     /** Why rows could not be stored or deleted. The remaining ones are applied all the same. */

@@ -235,7 +235,7 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    /** A drain has ended that has covered that many of the rows that were known to be left. */
+    /** A drain has ended. It has dealt with {@code covered} of the rows that were known to be left. */
     private void onDrained(OutboxDrain drain, int covered) {
         if (drain.recovered > 0) {
             log.atInfo().log("Applied {} left in {}", Problem.count(drain.recovered, "row"), table.name());

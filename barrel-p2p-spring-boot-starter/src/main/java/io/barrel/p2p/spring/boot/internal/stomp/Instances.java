@@ -104,7 +104,7 @@ final class Instances {
         return recipients().stream().map(Recipient::node).toList();
     }
 
-    /** The youngest first, which is the last to stop in a rolling update. None while stopped. */
+    /** The other instances, youngest first, as that one stops last in a rolling update. None while stopped. */
     private List<Recipient> recipients() {
         if (registrations.isEmpty()) {
             return List.of();
@@ -148,7 +148,7 @@ final class Instances {
         }
     }
 
-    /** The recipients of something that all instances must get. For those that are absent, it is a gap. */
+    /** The recipients of a message that all instances must get. Marks a gap for each instance that is absent. */
     private List<Recipient> recipientsOfAll() {
         // Before the look-up, because an instance that appears meanwhile has missed nothing.
         List<Recipient> withoutGap =

@@ -94,7 +94,10 @@ public final class LogoutFilter extends OncePerRequestFilter implements Ordered 
     /** Marks the proxies of sessions, so that only one of the two filters watches a session. */
     private interface SessionCalls extends InvocationHandler {}
 
-    /** An asynchronous request uses it on several threads. Its monitor guards the last two fields. */
+    /**
+     * Watches the sessions of a request. An asynchronous request uses it on several threads, so its monitor guards
+     * {@code invalidated} and {@code dispatching}.
+     */
     private final class WatchedRequest extends HttpServletRequestWrapper {
 
         private final Map<HttpSession, WatchedSession> watched = new ConcurrentHashMap<>();

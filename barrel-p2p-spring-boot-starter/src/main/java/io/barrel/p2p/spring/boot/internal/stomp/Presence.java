@@ -53,7 +53,7 @@ final class Presence {
             changed.remove(); // before the look-up, so that a later change is not missed
             boolean listed = users.getUser(user) != null;
             if (paused) {
-                users.replication.changedUsers.add(user); // for after a restart
+                users.replication.changedUsers.add(user); // published after a restart
             } else if (listed ? online.add(user) : online.remove(user)) {
                 announce(listed ? new UserOnline(user) : new UserOffline(user));
             }

@@ -147,8 +147,8 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
     }
 
     /**
-     * Waits until all instances send to this one and have listed their users, so that its clients miss nothing. It
-     * comes first, so that the application's listeners can list the users who will not be announced.
+     * Waits until all instances send to this one and have listed their users, so that its clients miss nothing. This
+     * listener runs first, so that the application's listeners can list the users who will not be announced.
      */
     @EventListener(ApplicationReadyEvent.class)
     @Order(Ordered.HIGHEST_PRECEDENCE)

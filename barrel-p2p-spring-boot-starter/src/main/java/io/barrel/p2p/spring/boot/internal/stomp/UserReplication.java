@@ -96,7 +96,7 @@ final class UserReplication {
     synchronized void onRequest(NodeId from, ByteBuffer in) {
         Peer peer = peers.get(from);
         if (peer == null) {
-            return; // it sends everything again when this instance contacts it
+            return; // the sender repeats everything when this instance contacts it
         }
         String epoch = Fields.readText(in);
         if (!epoch.equals(peer.remoteEpoch)) {
