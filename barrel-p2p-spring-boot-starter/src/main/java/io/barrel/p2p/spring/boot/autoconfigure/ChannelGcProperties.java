@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * When unused links are closed.
  *
  * @param sweepPeriod How often the node looks for unused links to peers that are no neighbours.
- * @param minAge How old an unused link to a peer that is no neighbour must be before the node closes it.
+ * @param minAge How old an unused link to a peer that is no neighbour must be before the node closes it. A higher value
+ *     saves handshakes, but keeps more unused links in memory.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".channel-gc")
 public record ChannelGcProperties(

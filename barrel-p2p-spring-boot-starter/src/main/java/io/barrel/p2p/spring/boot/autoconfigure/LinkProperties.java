@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Timeouts of links.
  *
- * @param idleTimeout How long a neighbour may be silent before its link counts as lost.
+ * @param idleTimeout How long a neighbour may be silent before its link counts as lost. A higher value tolerates longer
+ *     pauses, but delays the failover after a crash or a network failure.
  * @param redialBound How long a node tries to reconnect after it has lost the link to a neighbour. Defaults to five
  *     round trips, but at least 500ms and at most 3s.
  * @param channelIdleTimeout How long a peer that is no neighbour may be silent before its link is closed.

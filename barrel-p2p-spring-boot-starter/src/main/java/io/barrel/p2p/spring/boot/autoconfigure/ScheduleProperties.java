@@ -12,7 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether this node runs jobs and reminder listeners.
  * @param threads Maximum number of jobs and reminder listeners that run at once on this node.
  * @param stopTimeout How long a graceful shutdown waits for running jobs before it interrupts them. Keep it below
- *     claim.stop-timeout.
+ *     claim.stop-timeout. With a higher value, a job that hangs delays the shutdown for longer, and another node
+ *     repeats its run later.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".schedule")
 public record ScheduleProperties(

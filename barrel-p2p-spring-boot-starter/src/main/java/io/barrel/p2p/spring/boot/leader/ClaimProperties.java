@@ -10,8 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of elections, shards and schedules.
  *
- * @param arrivalTimeout How long a starting or resumed node looks for peers before it leads and runs jobs alone.
- * @param stopTimeout How long a graceful shutdown waits for leader methods, shard listeners and jobs to end.
+ * @param arrivalTimeout How long a starting or resumed node looks for peers before it leads and runs jobs alone. A
+ *     higher value delays leaders, jobs and readiness when no seed node answers, as for the first node of a cluster.
+ * @param stopTimeout How long a graceful shutdown waits for leader methods, shard listeners and jobs to end. With a
+ *     higher value, slow or hanging work delays the shutdown, and so a rollout, for longer.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".claim")
 public record ClaimProperties(

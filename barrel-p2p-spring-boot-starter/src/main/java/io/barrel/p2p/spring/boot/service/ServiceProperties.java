@@ -8,7 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of service clients.
  *
- * @param timeout How long a service call waits for its result by default.
+ * @param timeout How long a service call waits for its result by default. With a higher value, an instance that hangs
+ *     keeps its callers waiting for longer.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".service")
 public record ServiceProperties(@DefaultValue("10s") Duration timeout) {}

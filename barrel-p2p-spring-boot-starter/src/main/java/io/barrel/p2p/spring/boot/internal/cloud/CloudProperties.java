@@ -20,7 +20,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param order Position of this discovery client among the application's others. The first client that knows a service
  *     is used.
  * @param shutdownDelay How long a stopping instance keeps accepting requests after it has deregistered, so that callers
- *     can notice. The last member of a cluster does not wait.
+ *     can notice. The last member of a cluster does not wait. A higher value makes shutdowns, and so rollouts, take
+ *     longer.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".cloud")
 public record CloudProperties(
