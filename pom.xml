@@ -32,9 +32,11 @@
     <modules>
         <module>barrel-p2p-core</module>
         <module>barrel-p2p-netty-quic</module>
+        <module>barrel-p2p-test-dependencies</module>
         <module>barrel-p2p-test</module>
         <module>test-support</module>
         <module>barrel-p2p-spring-boot-starter</module>
+        <module>barrel-p2p-spring-boot-starter-netty-quic</module>
         <module>barrel-p2p-bom</module>
         <module>sample-app</module>
         <module>benchmarks</module>
@@ -143,6 +145,11 @@
             <dependency>
                 <groupId>io.barrel.p2p</groupId>
                 <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-spring-boot-starter-netty-quic</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <!-- Without their dependencies, which are of Netty 4.1: its netty-codec has the same classes as netty-codec-base. -->

@@ -33,6 +33,11 @@
             </dependency>
             <dependency>
                 <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-spring-boot-starter-netty-quic</artifactId>
+                <version>${revision}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
                 <artifactId>barrel-p2p-test</artifactId>
                 <version>${revision}</version>
             </dependency>
@@ -43,7 +48,7 @@
     <dependencies>
         <dependency>
             <groupId>io.barrel.p2p</groupId>
-            <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+            <artifactId>barrel-p2p-spring-boot-starter-netty-quic</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -397,9 +397,9 @@
                 </plugins>
             </build>
         </profile>
-        <!-- ShedLock's own provider, for ShedLockComparison. -->
         <profile>
-            <id>shedlock-table</id>
+            <!-- For ShedLockComparison and DbSchedulerComparison: ShedLock's own provider, db-scheduler and the one class that uses it. -->
+            <id>comparisons</id>
             <dependencies>
                 <dependency>
                     <groupId>net.javacrumbs.shedlock</groupId>
@@ -407,12 +407,6 @@
                     <version>${shedlock.version}</version>
                     <scope>test</scope>
                 </dependency>
-            </dependencies>
-        </profile>
-        <!-- db-scheduler and the one class that uses it, for DbSchedulerComparison. -->
-        <profile>
-            <id>db-scheduler</id>
-            <dependencies>
                 <dependency>
                     <groupId>com.github.kagkarlsson</groupId>
                     <artifactId>db-scheduler</artifactId>

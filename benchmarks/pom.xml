@@ -28,8 +28,7 @@
         <bench.sizes>0.1,1</bench.sizes>
         <bench.timeout>300</bench.timeout>
         <bench.options/>
-        <!-- Parameters of the profile load. -->
-        <load.main>io.barrel.p2p.benchmarks.load.LoadSuite</load.main>
+        <!-- The same, for the programs in the package load. -->
         <load.heap>256</load.heap>
         <load.factors>1,10,100</load.factors>
         <load.loads/>
@@ -213,35 +212,6 @@
                                         <argument>-Dbench.sizes=${bench.sizes}</argument>
                                         <argument>-Dbench.timeout=${bench.timeout}</argument>
                                         <argument>-Dbench.options=${bench.options}</argument>
-                                        <argument>-classpath</argument>
-                                        <classpath/>
-                                        <argument>${bench.main}</argument>
-                                    </arguments>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- ./mvnw -q -pl benchmarks -am -Pload,quick verify -->
-            <id>load</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>load</id>
-                                <phase>verify</phase>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <executable>${java.home}/bin/java</executable>
-                                    <arguments>
                                         <argument>-Dload.heap=${load.heap}</argument>
                                         <argument>-Dload.factors=${load.factors}</argument>
                                         <argument>-Dload.loads=${load.loads}</argument>
@@ -249,7 +219,7 @@
                                         <argument>-Dload.output=${load.output}</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
-                                        <argument>${load.main}</argument>
+                                        <argument>${bench.main}</argument>
                                     </arguments>
                                 </configuration>
                             </execution>

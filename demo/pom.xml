@@ -19,8 +19,10 @@
     <modules>
         <module>../barrel-p2p-core</module>
         <module>../barrel-p2p-netty-quic</module>
+        <module>../barrel-p2p-test-dependencies</module>
         <module>../barrel-p2p-test</module>
         <module>../barrel-p2p-spring-boot-starter</module>
+        <module>../barrel-p2p-spring-boot-starter-netty-quic</module>
         <module>../sample-app</module>
     </modules>
 

@@ -23,19 +23,7 @@
     <dependencies>
         <dependency>
             <groupId>io.barrel.p2p</groupId>
-            <artifactId>barrel-p2p-spring-boot-starter</artifactId>
-            <exclusions>
-                <exclusion>
-                    <groupId>io.netty.incubator</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <!-- The maintained QUIC codec in place of the archived one, as for production. -->
-        <dependency>
-            <groupId>io.barrel.p2p</groupId>
-            <artifactId>barrel-p2p-netty-quic</artifactId>
-            <scope>runtime</scope>
+            <artifactId>barrel-p2p-spring-boot-starter-netty-quic</artifactId>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -41,7 +41,7 @@
         </dependency>
         <dependency>
             <groupId>io.barrel.p2p</groupId>
-            <artifactId>barrel-p2p-netty-quic</artifactId>
+            <artifactId>barrel-p2p-spring-boot-starter-netty-quic</artifactId>
         </dependency>
     </dependencies>
 

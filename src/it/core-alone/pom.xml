@@ -8,6 +8,18 @@
     <version>1</version>
     <description>What the core brings on either QUIC codec where no bill of materials aligns the versions.</description>
 
+    <properties>
+        <library>barrel-p2p-core</library>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>${library}</artifactId>
+            <version>@project.version@</version>
+        </dependency>
+    </dependencies>
+
     <build>
         <plugins>
             <plugin>
@@ -45,27 +57,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>incubator</id>
-            <dependencies>
-                <dependency>
-                    <groupId>io.barrel.p2p</groupId>
-                    <artifactId>barrel-p2p-core</artifactId>
-                    <version>@project.version@</version>
-                </dependency>
-            </dependencies>
-        </profile>
-        <profile>
-            <id>netty</id>
-            <dependencies>
-                <dependency>
-                    <groupId>io.barrel.p2p</groupId>
-                    <artifactId>barrel-p2p-netty-quic</artifactId>
-                    <version>@project.version@</version>
-                </dependency>
-            </dependencies>
-        </profile>
-    </profiles>
 </project>

@@ -66,7 +66,7 @@ try {
     said('second.txt', ' is here')
     said('first.txt', ' says hello')
     said('second.txt', ' says hello')
-    said('first.txt', 'netty-codec-quic')
+    said('first.txt', 'codec netty-codec-quic')
 
     // Ends it as Ctrl-C does, which processes ignore whose shell runs in the background.
     assert ['kill', '-TERM', "${other.pid()}"].execute().waitFor() == 0

@@ -38,7 +38,7 @@ def version = bomDirectory.name
 def bom = new XmlSlurper().parse(new File(bomDirectory, "barrel-p2p-bom-${version}.pom"))
 assert bom.parent.isEmpty() && bom.dependencies.isEmpty()
 assert bom.dependencyManagement.dependencies.dependency.collect { [it.artifactId, it.version]*.text() } ==
-        modules.collect { [it, version] }
+        (modules + 'barrel-p2p-spring-boot-starter-netty-quic').sort().collect { [it, version] }
 
 // The starter's Javadoc has a page for each documented type, and for no other top-level type.
 def documented = root.resolve('docs/reference/stability.md').toFile().readLines('UTF-8')

@@ -41,26 +41,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <!-- One mistake each. -->
-    <profiles>
-        <profile>
-            <id>no-peers</id>
-            <properties>
-                <spring-boot.run.profiles>no-peers</spring-boot.run.profiles>
-            </properties>
-        </profile>
-        <profile>
-            <id>open-door</id>
-            <properties>
-                <spring-boot.run.profiles>open-door</spring-boot.run.profiles>
-            </properties>
-        </profile>
-        <profile>
-            <id>unreadable-contact</id>
-            <properties>
-                <spring-boot.run.profiles>unreadable-contact</spring-boot.run.profiles>
-            </properties>
-        </profile>
-    </profiles>
 </project>

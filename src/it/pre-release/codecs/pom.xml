@@ -12,7 +12,11 @@
     <groupId>com.example</groupId>
     <artifactId>codecs</artifactId>
     <version>1</version>
-    <description>The shop on the default QUIC codec, with the maintained one added, and with the maintained one alone.</description>
+    <description>The shop on the default QUIC codec, and on the maintained one: added, with an exclusion, and from its own starter.</description>
+
+    <properties>
+        <starter>barrel-p2p-spring-boot-starter</starter>
+    </properties>
 
     <dependencies>
         <dependency>
@@ -25,7 +29,7 @@
         </dependency>
         <dependency>
             <groupId>io.barrel.p2p</groupId>
-            <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+            <artifactId>${starter}</artifactId>
             <version>@project.version@</version>
         </dependency>
     </dependencies>
@@ -57,7 +61,7 @@
             <dependencies>
                 <dependency>
                     <groupId>io.barrel.p2p</groupId>
-                    <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+                    <artifactId>${starter}</artifactId>
                     <version>@project.version@</version>
                     <exclusions>
                         <exclusion>

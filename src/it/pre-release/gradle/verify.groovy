@@ -22,8 +22,7 @@ assert project.libraries(older).findAll { it.startsWith('spring-boot') }.collect
 project.run([example, older]) { nodes -> nodes*.awaitLog(' says hello') }
 
 // The core alone, where no bill of materials aligns the versions of Netty.
-def coreScript = script.replaceAll(/.*implementation\(.*(springframework|netty-quic).*/, '').replace('barrel-p2p-spring-boot-starter', 'barrel-p2p-core')
-        .replaceFirst(/ \{ exclude.*/, '')
+def coreScript = script.replaceAll(/.*implementation\(.*springframework.*/, '').replace('barrel-p2p-spring-boot-starter-netty-quic', 'barrel-p2p-core')
 def core = project.gradle(project.folder('core', project.sources('oldest-versions-core') + ['build.gradle.kts': coreScript]))
 assert project.libraries(core).count { it.startsWith('netty-incubator-codec-native-quic') } == 5
 assert !project.libraries(core).any { it ==~ /netty-.*-4\.1\..*|protobuf-.*/ }

@@ -162,6 +162,32 @@ class JoiningTests {
     }
 
     @Test
+    void onlyTheNewcomerLogsThatItHasJoinedTheCluster() {
+        MemoryHost hub = host(1);
+        BarrelP2p a = start(node(A, hub), hub);
+        advance(5);
+        start(node(B, host(2)).contactNodes(List.of(contact(hub))), host(2));
+        advance(5);
+        assertThat(joins()).containsExactlyInAnyOrder("b@test joined", "Joined cluster 'default' through a@test");
+
+        a.stop();
+        advance(5);
+        log.events().clear();
+        // This time the survivor dials the newcomer, which has no seed node.
+        start(node(C, hub), hub);
+        advance(15);
+
+        assertThat(joins()).containsExactlyInAnyOrder("c@test joined", "Joined cluster 'default' through b@test");
+    }
+
+    private List<String> joins() {
+        return log.messages(Level.INFO).stream()
+                .filter(line -> line.endsWith(": the cluster now has 2 members"))
+                .map(line -> line.substring(0, line.indexOf(':')))
+                .toList();
+    }
+
+    @Test
     void refusedNodeLogsByWhomAndWhatToCheck() {
         MemoryHost hub = host(1);
         start(node(A, hub), hub);

@@ -175,14 +175,24 @@ class BoardPageIT extends BrowserTest {
     }
 
     @Test
+    void leaderAndJobAreVisibleWithoutScrolling() {
+        BoardPage page = open(0);
+        browser().size(Browser.DESKTOP, 800, 1);
+        awaitPage(() -> assertThat(page.fact("once", "Job")).contains("process"));
+
+        assertThat(browser()
+                        .run("return document.getElementById('once').getBoundingClientRect().bottom + scrollY < 800"))
+                .isEqualTo(true);
+    }
+
+    @Test
     void keyboardPostsAndAsksAndTheFocusStaysWhereItIsNeeded() {
         BoardPage page = open(0);
         browser().press(Keys.TAB);
         assertThat(page.focused()).isEqualTo("Skip to the board");
         browser().press(Keys.ENTER);
         assertThat(page.hasFocus("#board")).isTrue();
-        browser().press(Keys.TAB);
-        assertThat(page.hasFocus(BoardPage.FIELD)).isTrue();
+        page.tabTo(BoardPage.FIELD);
 
         browser().press("by enter", Keys.ENTER);
         awaitPage(() -> assertThat(page.posts()).startsWith(name(all.get(0)) + ": by enter"));

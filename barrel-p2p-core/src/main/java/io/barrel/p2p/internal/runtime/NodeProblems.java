@@ -182,7 +182,8 @@ final class NodeProblems {
                 .map(codec -> ProblemCode.CODEC_ARCHIVED.advice(
                         null,
                         "The QUIC codec " + codec + " is archived, and gets no security fixes.",
-                        "For production, add io.barrel.p2p:barrel-p2p-netty-quic, and exclude io.netty.incubator."));
+                        "For production, replace the starter with barrel-p2p-spring-boot-starter-netty-quic. Without"
+                                + " Spring, replace the core with barrel-p2p-netty-quic."));
     }
 
     /** Whether the node knows another one, or waits for others at a fixed port of a public address. */

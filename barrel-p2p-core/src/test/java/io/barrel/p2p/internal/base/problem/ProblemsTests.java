@@ -90,6 +90,15 @@ class ProblemsTests {
     }
 
     @Test
+    void causeThatEndsInAnExceptionGetsAFullStopBeforeTheFix() {
+        problems.raise(JOB_FAILING
+                .warning("a", "It failed: java.io.IOException: full", "Fix.")
+                .alreadyLogged());
+
+        assertThat(lines()).containsExactly("INFO Problem job_failing:a: It failed: java.io.IOException: full. Fix.");
+    }
+
+    @Test
     void gracePeriodBeginsAnewAfterAGap() {
         problems.check(Duration.ofSeconds(10), () -> now == 9_000 ? Stream.empty() : Stream.of(WARNING));
         LongStream.of(0, 9, 1, 9).forEach(this::pollAfter);

@@ -31,6 +31,9 @@ final class Balancer implements AutoCloseable {
     /** Whether it answers a successful write with 504. */
     volatile boolean losesAnswers;
 
+    /** The name of a file that it answers with 404, as a node of another release would; empty for none. */
+    volatile String missingFile = "";
+
     Balancer(List<URI> backends) throws IOException {
         this.backends = backends;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -53,6 +56,10 @@ final class Balancer implements AutoCloseable {
 
     private void forward(HttpExchange exchange) throws IOException {
         try (exchange) {
+            if (!missingFile.isEmpty() && exchange.getRequestURI().getPath().endsWith(missingFile)) {
+                exchange.sendResponseHeaders(404, -1);
+                return;
+            }
             List<URI> all = backends;
             HttpRequest.Builder request = HttpRequest.newBuilder(
                             all.get(turn.getAndIncrement() % all.size()).resolve(exchange.getRequestURI()))

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
@@ -58,6 +60,7 @@ class ConsoleBalancerIT extends InBrowserTest {
     void reset() {
         balancer.backends = nodes.stream().map(node -> node.uri("/")).toList();
         balancer.losesAnswers = false;
+        balancer.missingFile = "";
         nodes.forEach(node -> audit(node).clear());
     }
 
@@ -143,6 +146,24 @@ class ConsoleBalancerIT extends InBrowserTest {
         reset();
         awaitPage(() -> assertThat(page().status()).isEqualTo("Live"));
         assertThat(browser().text("#node")).isEqualTo("orders@a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"console.js", "panel-maps.js", ".js"})
+    void hintAppearsOnlyOnceAScriptHasFailed(String file) {
+        balancer.missingFile = file;
+        browser().open(balancer.uri("/actuator/p2p/"));
+
+        awaitPage(() ->
+                assertThat(browser().find(By.id("load-failure")).getText()).contains("two releases"));
+        assertThat(browser().complaints()).isNotEmpty().allMatch(text -> text.contains("404"));
+
+        browser().run("document.documentElement.classList.add('loading')");
+        assertThat(browser().find(By.id("load-failure")).isDisplayed()).isFalse();
+        balancer.missingFile = "";
+        open("overview");
+        assertThat(browser().run("return document.documentElement.classList.contains('loading')"))
+                .isEqualTo(true);
     }
 
     @Test

@@ -27,7 +27,8 @@ record Page(String text) {
             "CONTRIBUTING.md",
             "CHANGELOG.md",
             "benchmarks/README.md",
-            "deploy/README.md");
+            "deploy/README.md",
+            "sample-app/README.md");
     private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
 
     /** The page of that name below {@code docs}. */

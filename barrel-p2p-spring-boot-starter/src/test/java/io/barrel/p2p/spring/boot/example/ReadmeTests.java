@@ -37,10 +37,14 @@ class ReadmeTests {
 
     /** Getting started is built and run, and its jar is measured. */
     @Test
-    void dependenciesAreThoseOfGettingStarted() throws IOException {
+    void gettingStartedHasTheSameDependencyInItsVariantForProduction() throws IOException {
+        Page readme = Page.of("../README.md");
+        String variant = "barrel-p2p-spring-boot-starter-netty-quic";
+
         assertThat(Page.of("guide/02-getting-started.md").blocks("xml").get(0))
                 .containsIgnoringWhitespaces(
-                        Page.of("../README.md").blocks("xml").get(0));
+                        readme.blocks("xml").get(0).replace("barrel-p2p-spring-boot-starter", variant));
+        assertThat(readme.prose()).contains(variant);
     }
 
     @Test
