@@ -45,3 +45,5 @@ def kitLine = line.replace('implementation', 'testImplementation').replace('spri
     def jar = project.gradle(project.folder(name, sources + ['build.gradle.kts': script.replace(line, declared)]))
     check(jar, "$name/build/test-results/test", maintained)
 }
+
+return true
