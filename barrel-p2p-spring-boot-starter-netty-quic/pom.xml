@@ -58,17 +58,8 @@
                         </manifestEntries>
                     </archive>
                 </configuration>
-                <!-- Maven Central requires these two jars, also of a module without code. -->
+                <!-- Maven Central requires a Javadoc jar, also of a module without code. -->
                 <executions>
-                    <execution>
-                        <id>sources</id>
-                        <goals>
-                            <goal>jar</goal>
-                        </goals>
-                        <configuration>
-                            <classifier>sources</classifier>
-                        </configuration>
-                    </execution>
                     <execution>
                         <id>javadoc</id>
                         <goals>
@@ -79,6 +70,9 @@
                         </configuration>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-source-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -9,10 +9,14 @@
         <version>${revision}</version>
     </parent>
     <artifactId>barrel-p2p-test-dependencies</artifactId>
-    <packaging>pom</packaging>
 
     <name>Barrel P2P Test Kit Dependencies</name>
-    <description>Internal. The test kit depends on the core through this POM, so that Maven prefers an application's own path to the core.</description>
+    <description>Internal. The test kit depends on the core through this empty jar, so that Maven prefers an application's own path to the core.</description>
+
+    <!-- A jar, because some plugins fail on a dependency of type pom. -->
+    <properties>
+        <automatic.module.name>io.barrel.p2p.test.dependencies</automatic.module.name>
+    </properties>
 
     <!-- Of two equally long paths, Maven takes the one that is declared first, with its exclusions. If that were the kit's,
          an application with barrel-p2p-spring-boot-starter-netty-quic would be packaged with the incubator's codec. -->
@@ -26,11 +30,22 @@
     <build>
         <plugins>
             <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
-                <configuration>
-                    <updatePomFile>true</updatePomFile>
-                </configuration>
+                <artifactId>maven-jar-plugin</artifactId>
+                <!-- Maven Central requires a Javadoc jar, also of a module without code. -->
+                <executions>
+                    <execution>
+                        <id>javadoc</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>javadoc</classifier>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-source-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -23,7 +23,6 @@
             <groupId>io.barrel.p2p</groupId>
             <artifactId>barrel-p2p-test-dependencies</artifactId>
             <version>${project.version}</version>
-            <type>pom</type>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -54,10 +53,6 @@
             </plugin>
             <plugin>
                 <artifactId>maven-javadoc-plugin</artifactId>
-                <configuration>
-                    <!-- The plugin cannot put a dependency of type pom on a module path. -->
-                    <legacyMode>true</legacyMode>
-                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.cyclonedx</groupId>

@@ -180,6 +180,26 @@ class JoiningTests {
         assertThat(joins()).containsExactlyInAnyOrder("c@test joined", "Joined cluster 'default' through b@test");
     }
 
+    @Test
+    void survivorThatFindsAYoungerClusterLogsThatItHasJoined() {
+        BarrelP2p a = start(node(A, host(1)), host(1));
+        MemoryHost hub = host(2);
+        BarrelP2p b = start(node(B, hub).contactNodes(List.of(contact(host(1)))), hub);
+        advance(5);
+        b.stop();
+        advance(5);
+        start(node(C, host(3)), host(3));
+        start(node(NodeId.of("d@test"), host(4)).contactNodes(List.of(contact(host(3)))), host(4));
+        advance(5);
+        log.events().clear();
+
+        var unused = a.membership().join(contact(host(3)));
+        advance(5);
+
+        assertThat(log.messages(Level.INFO))
+                .contains("Joined cluster 'default' through c@test: the cluster now has 3 members");
+    }
+
     private List<String> joins() {
         return log.messages(Level.INFO).stream()
                 .filter(line -> line.endsWith(": the cluster now has 2 members"))

@@ -92,9 +92,12 @@ public final class StackTraceThrottle {
         StringBuilder named = new StringBuilder();
         for (Throwable exception : exceptions) {
             String message = exception.getMessage();
-            String text = exception.getClass().getName() + (message == null ? "" : ": " + message);
-            if (!line.contains(text) && named.indexOf(text) < 0) {
-                named.append(text).append("; ");
+            String standard = exception.getClass().getName() + (message == null ? "" : ": " + message);
+            // The two differ if the class overrides toString.
+            for (String text : List.of(exception.toString(), standard)) {
+                if (!line.contains(text) && named.indexOf(text) < 0) {
+                    named.append(text).append("; ");
+                }
             }
         }
         return " (" + LogSafeText.of(named.toString(), named.length()) + "the stack trace was logged before)";

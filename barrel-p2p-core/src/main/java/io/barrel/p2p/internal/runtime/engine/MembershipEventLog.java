@@ -52,7 +52,7 @@ final class MembershipEventLog {
     private final Function<NodeId, Optional<Link>> links;
     private final Map<NodeId, Change> changes = new LinkedHashMap<>();
     private final Set<NodeId> gone = Collections.newSetFromMap(new LruMap<>(MAX_GONE));
-    private @Nullable NodeId contact;
+    private @Nullable Contact contact;
     /** Whether this node has had a neighbour since it started, or since it last left the cluster. */
     private boolean hadNeighbour;
     /** The greatest incarnation, and so the latest start, of the members that this node has known. */
@@ -68,6 +68,24 @@ final class MembershipEventLog {
         CAME_BACK,
         LEFT,
         FAILED
+    }
+
+    /**
+     * The neighbour that this node has gained while it had none.
+     *
+     * @param isNewcomer whether it started later than this node and all members that this node has known
+     * @param isDialled whether this node has dialled it
+     * @param isFirst whether it is the first neighbour since this node started or left
+     */
+    private record Contact(NodeId node, boolean isNewcomer, boolean isDialled, boolean isFirst) {
+
+        /**
+         * Whether this node has joined the contact, and not the reverse. A newcomer joins this node, unless this node
+         * has dialled it for its own first join, or has found further members through it.
+         */
+        boolean wasJoined(int members) {
+            return !isNewcomer || (isDialled && (isFirst || members > 2));
+        }
     }
 
     /**
@@ -124,9 +142,12 @@ final class MembershipEventLog {
             recordChange(down.node(), down.left() ? Change.LEFT : Change.FAILED);
             gone.add(down.node());
         } else if (event instanceof NodeJoined joined) {
-            if (links.apply(joined.contact()).filter(this::isToNewcomer).isEmpty()) {
-                contact = joined.contact();
-            }
+            Optional<Link> link = links.apply(joined.contact());
+            contact = new Contact(
+                    joined.contact(),
+                    link.filter(this::isToNewcomer).isPresent(),
+                    link.filter(Link::dialled).isPresent(),
+                    !hadNeighbour);
             hadNeighbour = true;
         } else if (event instanceof NodeLeft) {
             hadNeighbour = false;
@@ -144,14 +165,9 @@ final class MembershipEventLog {
         }
     }
 
-    /**
-     * Whether the peer has joined this node, and not the reverse: it started later than all nodes that this one has
-     * known. A seed node that this node has dialled for its first join is no newcomer, however late it started.
-     */
     private boolean isToNewcomer(Link link) {
-        boolean startedLater = link.session().incarnation()
+        return link.session().incarnation()
                 > Math.max(latestStart, link.localSession().incarnation());
-        return startedLater && (hadNeighbour || !link.dialled());
     }
 
     /** Only the last change of a member is logged, at its place in the order. */
@@ -165,14 +181,14 @@ final class MembershipEventLog {
             flushTask.cancel();
             flushTask = null;
         }
-        if (contact != null) {
+        if (contact != null && contact.wasJoined(members)) {
             log.atInfo()
                     .addKeyValue("node", self)
-                    .addKeyValue("peer", contact)
-                    .log("Joined cluster '{}' through {}{}", cluster, contact, members(2));
-            contact = null;
+                    .addKeyValue("peer", contact.node())
+                    .log("Joined cluster '{}' through {}{}", cluster, contact.node(), members(2));
             changes.values().removeIf(change -> change == Change.JOINED || change == Change.CAME_BACK);
         }
+        contact = null;
         List<NodeId> same = new ArrayList<>();
         Change last = null;
         for (Map.Entry<NodeId, Change> next : changes.entrySet()) {

@@ -49,6 +49,19 @@ class StackTraceThrottleTests {
     }
 
     @Test
+    void suffixHasWhatAnExceptionSaysBeyondItsMessage() {
+        Throwable failure = new IOException("full") {
+            @Override
+            public String getLocalizedMessage() {
+                return "state 53100";
+            }
+        };
+        assertPrinted(failure);
+
+        assertThat(traces.of(failure).suffix()).contains(": state 53100;", ": full;");
+    }
+
+    @Test
     void redactedFailuresAreToldApartAndStayRedacted() {
         assertPrinted(Redaction.of(at(1, new IOException("secret"))));
         assertPrinted(Redaction.of(at(1, new IllegalStateException("secret"))));
