@@ -181,6 +181,16 @@ class JoiningTests {
     }
 
     @Test
+    void nodeThatIsDialledDuringItsFirstSearchLogsThatItHasJoined() {
+        start(node(A, host(1)).contactNodes(List.of("10.0.0.9:9100")), host(1));
+        advance(1);
+        start(node(B, host(2)).contactNodes(List.of(contact(host(1)))), host(2));
+        advance(5);
+
+        assertThat(joins()).contains("Joined cluster 'default' through b@test");
+    }
+
+    @Test
     void survivorThatFindsAYoungerClusterLogsThatItHasJoined() {
         BarrelP2p a = start(node(A, host(1)), host(1));
         MemoryHost hub = host(2);

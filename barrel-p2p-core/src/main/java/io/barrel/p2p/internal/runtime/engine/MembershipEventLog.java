@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -50,6 +51,7 @@ final class MembershipEventLog {
     private final Loop loop;
     private final IntSupplier alive;
     private final Function<NodeId, Optional<Link>> links;
+    private final BooleanSupplier foundNobody;
     private final Map<NodeId, Change> changes = new LinkedHashMap<>();
     private final Set<NodeId> gone = Collections.newSetFromMap(new LruMap<>(MAX_GONE));
     private @Nullable Contact contact;
@@ -73,7 +75,8 @@ final class MembershipEventLog {
     /**
      * The neighbour that this node has gained while it had none.
      *
-     * @param isNewcomer whether it started later than this node and all members that this node has known
+     * @param isNewcomer whether it started later than this node and all members that this node has known; never while
+     *     this node is in its first search for seed nodes
      * @param isDialled whether this node has dialled it
      * @param isFirst whether it is the first neighbour since this node started or left
      */
@@ -94,14 +97,21 @@ final class MembershipEventLog {
      * @param cluster its name
      * @param alive returns how many members are alive, this node included
      * @param links returns the link to a peer
+     * @param foundNobody returns whether a search for seed nodes has ended without reaching one
      */
     MembershipEventLog(
-            NodeId self, String cluster, Loop loop, IntSupplier alive, Function<NodeId, Optional<Link>> links) {
+            NodeId self,
+            String cluster,
+            Loop loop,
+            IntSupplier alive,
+            Function<NodeId, Optional<Link>> links,
+            BooleanSupplier foundNobody) {
         this.self = self;
         this.cluster = cluster;
         this.loop = loop;
         this.alive = alive;
         this.links = links;
+        this.foundNobody = foundNobody;
     }
 
     /** Takes events in their order, and logs them soon. */
@@ -166,8 +176,8 @@ final class MembershipEventLog {
     }
 
     private boolean isToNewcomer(Link link) {
-        return link.session().incarnation()
-                > Math.max(latestStart, link.localSession().incarnation());
+        long latestKnown = Math.max(latestStart, link.localSession().incarnation());
+        return link.session().incarnation() > latestKnown && (hadNeighbour || foundNobody.getAsBoolean());
     }
 
     /** Only the last change of a member is logged, at its place in the order. */

@@ -49,7 +49,8 @@ final class SnapshotPublisher {
                 context.revocations.cluster(),
                 context.loop,
                 () -> machine.roster().view().count(MemberStatus.ALIVE),
-                links::link);
+                links::link,
+                () -> contacts.known() >= 0);
         this.lastNeighbour = new LastNeighbourProbe(context.loop, peer -> {
             losses.onPortClosed(peer);
             publishViews();

@@ -37,7 +37,7 @@ class MembershipEventLogTests {
     private final ManualLoop loop = new ManualLoop();
     private int alive = 3;
     private final MembershipEventLog log =
-            new MembershipEventLog(SELF, "orders", loop, () -> alive, peer -> Optional.empty());
+            new MembershipEventLog(SELF, "orders", loop, () -> alive, peer -> Optional.empty(), () -> false);
 
     @Test
     void nodeThatJoinsHasOneLineHoweverManyMembersItFinds() {
