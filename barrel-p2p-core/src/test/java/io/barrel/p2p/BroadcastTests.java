@@ -136,7 +136,10 @@ class BroadcastTests extends LocalNodesTest {
             await().untilAsserted(() -> assertThat(thrown).containsExactly(0, 1, 2));
             await().untilAsserted(() -> assertThat(logs.messages(Level.ERROR))
                     .hasSize(3)
-                    .allMatch(line -> line.equals("A listener to " + TOPIC + " failed")));
+                    .allMatch(line -> line.startsWith("A listener to " + TOPIC + " failed")));
+            assertThat(logs.events().get(0).getThrowableProxy().getMessage()).isEqualTo("from the test");
+            assertThat(logs.events().get(2).getThrowableProxy()).isNull();
+            assertThat(logs.messages().get(2)).contains("java.lang.IllegalStateException: from the test");
         }
     }
 
