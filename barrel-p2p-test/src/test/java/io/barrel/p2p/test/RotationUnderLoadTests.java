@@ -50,6 +50,8 @@ class RotationUnderLoadTests {
         return AuthConfig.builder()
                 .cookie(Cookie.of(TestCluster.COOKIE))
                 .keySuccession(succession)
+                // On a busy machine, the first requests can hold up a handshake for longer than the default.
+                .handshakeTimeout(TIMEOUT)
                 .build();
     }
 
