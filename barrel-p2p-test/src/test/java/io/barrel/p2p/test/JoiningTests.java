@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Full nodes that join a cluster, or cannot; under virtual time. */
 @Tag("long")
@@ -190,20 +191,22 @@ class JoiningTests {
         assertThat(joins()).contains("Joined cluster 'default' through b@test");
     }
 
-    @Test
-    void survivorThatFindsAYoungerClusterLogsThatItHasJoined() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void survivorThatMeetsAYoungerClusterLogsThatItHasJoined(boolean dials) {
         BarrelP2p a = start(node(A, host(1)), host(1));
         MemoryHost hub = host(2);
         BarrelP2p b = start(node(B, hub).contactNodes(List.of(contact(host(1)))), hub);
         advance(5);
         b.stop();
         advance(5);
-        start(node(C, host(3)), host(3));
+        BarrelP2p c = start(node(C, host(3)), host(3));
         start(node(NodeId.of("d@test"), host(4)).contactNodes(List.of(contact(host(3)))), host(4));
         advance(5);
         log.events().clear();
 
-        var unused = a.membership().join(contact(host(3)));
+        var unused =
+                dials ? a.membership().join(contact(host(3))) : c.membership().join(contact(host(1)));
         advance(5);
 
         assertThat(log.messages(Level.INFO))

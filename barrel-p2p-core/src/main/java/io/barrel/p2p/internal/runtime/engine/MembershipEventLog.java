@@ -83,11 +83,11 @@ final class MembershipEventLog {
     private record Contact(NodeId node, boolean isNewcomer, boolean isDialled, boolean isFirst) {
 
         /**
-         * Whether this node has joined the contact, and not the reverse. A newcomer joins this node, unless this node
-         * has dialled it for its own first join, or has found further members through it.
+         * Whether this node has joined the contact, and not the reverse. A newcomer joins this node, unless it comes
+         * with further members, which may be a running cluster, or this node has dialled it for its own first join.
          */
         boolean wasJoined(int members) {
-            return !isNewcomer || (isDialled && (isFirst || members > 2));
+            return !isNewcomer || members > 2 || (isDialled && isFirst);
         }
     }
 
