@@ -181,9 +181,9 @@ final class JoinedGroup implements ShardGroup, SeatListener {
                 log.atWarn()
                         .addKeyValue("shards", name)
                         .log(
-                                "Stopping with {} of the group {} still unreleased, and reported as"
-                                        + " lost. Make releasing faster, or raise ShardOptions.releaseThreads or"
-                                        + " claim.stop-timeout",
+                                "Stopping before the listener has released {} of the group {}. Unreleased"
+                                        + " partitions are reported as lost. Make releasing faster, or raise"
+                                        + " ShardOptions.releaseThreads or claim.stop-timeout",
                                 Problem.count(lost, "partition"),
                                 name);
             }

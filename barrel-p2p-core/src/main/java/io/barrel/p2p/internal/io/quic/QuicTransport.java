@@ -208,7 +208,8 @@ final class QuicTransport implements TransportProvider.Bound {
             group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
             log.atWarn()
                     .log(
-                            "The transport was not closed in time ({} ms), so its UDP port may stay in use until the process ends",
+                            "The transport was not closed in time ({} ms), so its UDP port may stay in use until the"
+                                    + " process ends",
                             graceMillis + FINAL_GRACE_MILLIS);
         }
         resolver.closeAndJoin();
