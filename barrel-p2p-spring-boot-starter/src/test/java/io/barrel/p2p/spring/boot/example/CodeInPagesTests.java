@@ -126,10 +126,6 @@ class CodeInPagesTests {
     void dependenciesOfPagesAreModulesOfThisProject() throws IOException {
         List<String> parent = elements(Files.readString(Page.PROJECT.resolve("pom.xml")));
         String version = Version.current().replaceFirst("\\+.*", "");
-        Set<String> modules = new TreeSet<>();
-        for (Path module : modules()) {
-            modules.add(module.getFileName().toString());
-        }
         int own = 0;
         for (Page page : Page.all().values()) {
             for (String block : page.blocks("xml")) {
@@ -137,7 +133,8 @@ class CodeInPagesTests {
                         DEPENDENCY.matcher(block).results().toList()) {
                     List<String> shown = elements(dependency.group());
                     if (shown.get(0).equals(parent.get(0))) {
-                        assertThat(modules).contains(shown.get(1));
+                        assertThat(Page.PROJECT.resolve(shown.get(1) + "/pom.xml"))
+                                .exists();
                         assertThat(shown.get(2)).isEqualTo(version);
                         own++;
                     }
