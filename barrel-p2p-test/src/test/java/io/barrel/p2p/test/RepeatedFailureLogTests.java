@@ -18,7 +18,7 @@ class RepeatedFailureLogTests {
     private static final int REMINDERS = 100;
 
     @Test
-    void eachFailedReminderHasALineWithItsExceptionAndFewHaveAStackTrace() {
+    void eachFailedReminderHasALineWithItsException() {
         try (LogCapture log = new LogCapture("io.barrel.p2p.schedule.HandledTopic");
                 BlockingJobNodes nodes = new BlockingJobNodes(1)) {
             nodes.at(0).reminders.handle("mail", due -> {
@@ -43,8 +43,7 @@ class RepeatedFailureLogTests {
                         .containsPattern("IllegalStateException: no address for \\S+!|IOException: disk full");
             });
             assertThat(lines)
-                    .filteredOn(line -> line.getThrowableProxy() != null)
-                    .hasSizeLessThan(REMINDERS / 10)
+                    .allMatch(line -> line.getThrowableProxy() != null)
                     .extracting(line -> line.getThrowableProxy().getClassName())
                     .contains("java.lang.IllegalStateException", "java.io.IOException");
         }

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.client;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.CallbackKind;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
@@ -48,7 +47,6 @@ public final class Claims implements Capability {
     /** Fitness checks of one group that may block at once. One that hangs for good does not prevent the next. */
     private static final int MAX_CHECKS = 4;
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Map<String, Joined> joined = new ConcurrentHashMap<>();
     private volatile Function<CallbackKind, @Nullable Executor> executors = kind -> null;
@@ -327,19 +325,17 @@ public final class Claims implements Capability {
         }
     }
 
-    private boolean isFit(String group, BooleanSupplier fit) {
+    private static boolean isFit(String group, BooleanSupplier fit) {
         try {
             return fit.getAsBoolean();
         } catch (RuntimeException | LinkageError e) {
-            StackTraceThrottle.Trace trace = traces.of(e);
             log.atWarn()
-                    .setCause(trace.cause())
+                    .setCause(e)
                     .addKeyValue("claimed", group)
                     .log(
                             "The fitness check (CandidacyOptions.fit) for {} threw an exception, so this node counts"
-                                    + " as unfit{}",
-                            group,
-                            trace.suffix());
+                                    + " as unfit",
+                            group);
             return false;
         }
     }

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.client.cache;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
@@ -33,7 +32,6 @@ final class EvictionDispatcher {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.cache.EvictionsClient");
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final Map<String, List<EvictionListener>> listeners = new ConcurrentHashMap<>();
     private final List<Consumer<Eviction>> subscribers = new CopyOnWriteArrayList<>();
 
@@ -142,11 +140,10 @@ final class EvictionDispatcher {
             listener.run();
         } catch (RuntimeException | Error e) {
             // An error must not end the task either: no eviction would be delivered any more.
-            StackTraceThrottle.Trace trace = traces.of(e);
             log.atWarn()
-                    .setCause(trace.cause())
+                    .setCause(e)
                     .addKeyValue("cache", eviction.cache())
-                    .log("The cache {} could not evict what another node evicted{}", eviction.cache(), trace.suffix());
+                    .log("The cache {} could not evict what another node evicted", eviction.cache());
             failures.dropped(
                     FailureReporter.Kind.EVICTION,
                     eviction.cache(),

@@ -4,7 +4,6 @@ import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.Lagged;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.base.problem.Problem;
@@ -47,7 +46,6 @@ final class Subscriber {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.gossip.Subscriber");
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final String topic;
     private final GossipListener listener;
     private final GossipConfig config;
@@ -301,11 +299,7 @@ final class Subscriber {
         } catch (Throwable e) {
             // Throwable: other languages throw undeclared checked exceptions, and the next broadcast must still be
             // delivered.
-            StackTraceThrottle.Trace trace = traces.of(e);
-            log.atError()
-                    .setCause(trace.cause())
-                    .addKeyValue("topic", topic)
-                    .log("A listener to {} failed{}", topic, trace.suffix());
+            log.atError().setCause(e).addKeyValue("topic", topic).log("A listener to {} failed", topic);
         } finally {
             callSince = Long.MAX_VALUE;
         }

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.client.map;
 
 import io.barrel.p2p.internal.base.concurrent.Tasks;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.map.MapListener;
@@ -38,7 +37,6 @@ final class MapListenerDispatcher<K, V> {
     /** The key of a listener for one key: as the application gave it, and serialized. */
     record OneKey<K>(K given, MapKeys.SerializedKey serialized) {}
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final MapClient<K, V> map;
     private final @Nullable OneKey<K> only;
     private final MapListener<K, V> listener;
@@ -192,11 +190,10 @@ final class MapListenerDispatcher<K, V> {
                 call(bytes, only.given(), only.serialized(), stopsBefore);
             }
         } catch (RuntimeException | LinkageError e) {
-            StackTraceThrottle.Trace trace = traces.of(Redaction.of(e));
             log.atError()
-                    .setCause(trace.cause())
+                    .setCause(Redaction.of(e))
                     .addKeyValue("map", map())
-                    .log("A listener to the map {} failed{}", map(), trace.suffix());
+                    .log("A listener to the map {} failed", map());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.client.schedule;
 
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.WatchdogAction;
 import io.barrel.p2p.schedule.Job;
@@ -33,7 +32,6 @@ final class ActiveRuns {
     private final String key;
     private final Map<Key, Active> runs = new ConcurrentHashMap<>();
     private final AtomicInteger observerFailures = new AtomicInteger();
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private volatile RunObserver observer = RunObserver.NONE;
 
     /**
@@ -160,10 +158,9 @@ final class ActiveRuns {
             withSubject(key, log.atInfo())
                     .log("{} {} was interrupted and will run again on another node", logPrefix, occurrence);
         } else {
-            StackTraceThrottle.Trace trace = traces.of(failure, result.error());
             withSubject(key, log.atWarn())
-                    .setCause(trace.cause())
-                    .log("{} {} failed: {}{}", logPrefix, occurrence, result.error(), trace.suffix());
+                    .setCause(failure)
+                    .log("{} {} failed: {}", logPrefix, occurrence, result.error());
         }
     }
 

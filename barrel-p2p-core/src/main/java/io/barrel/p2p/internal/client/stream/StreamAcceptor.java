@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.client.stream;
 
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.protocol.stream.StreamKey;
@@ -38,7 +37,6 @@ public final class StreamAcceptor implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.stream.StreamAcceptor");
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final Supplier<Optional<? extends StreamPort>> running;
     private final Map<String, StreamHandler> byTag = new ConcurrentHashMap<>();
     private volatile Executor executor = task -> {
@@ -114,7 +112,7 @@ public final class StreamAcceptor implements Capability {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for it
-    private void serve(DefaultPeerStream stream, StreamHandler handler) {
+    private static void serve(DefaultPeerStream stream, StreamHandler handler) {
         try {
             handler.onStream(stream);
             if (!handler.isAsynchronous()) {
@@ -130,12 +128,11 @@ public final class StreamAcceptor implements Capability {
             stream.reset(PeerStream.FAILED);
         } catch (Throwable e) {
             // Any failure is caught, because the other application must not wait forever.
-            StackTraceThrottle.Trace trace = traces.of(e);
             log.atWarn()
-                    .setCause(trace.cause())
+                    .setCause(e)
                     .addKeyValue("tag", stream.tag())
                     .addKeyValue("peer", stream.node())
-                    .log("The handler of the {} failed{}", stream, trace.suffix());
+                    .log("The handler of the {} failed", stream);
             stream.reset(PeerStream.FAILED);
         }
     }

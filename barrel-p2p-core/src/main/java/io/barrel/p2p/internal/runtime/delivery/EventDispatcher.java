@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -28,7 +27,6 @@ public final class EventDispatcher {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.EventDispatcher");
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final ExecutorService executor;
     private final Collection<Consumer<? super NodeEvent>> listeners;
     private final LongAdder dropped;
@@ -106,15 +104,14 @@ public final class EventDispatcher {
         }
     }
 
-    private <T> void deliver(Consumer<? super T> listener, T notification) {
+    private static <T> void deliver(Consumer<? super T> listener, T notification) {
         try {
             listener.accept(notification);
         } catch (RuntimeException | Error e) {
-            StackTraceThrottle.Trace trace = traces.of(e);
             log.atError()
-                    .setCause(trace.cause())
+                    .setCause(e)
                     .addKeyValue("eventText", notification)
-                    .log("A listener failed on {}{}", notification, trace.suffix());
+                    .log("A listener failed on {}", notification);
         }
     }
 }

@@ -416,7 +416,7 @@ final class HandlerDispatcher {
                 invoker.invoke(batch, next);
             }
         } catch (OutOfMemoryError e) {
-            invoker.failed(batch, e, Level.WARN);
+            HandlerInvoker.failed(batch, e, Level.WARN);
         }
     }
 }

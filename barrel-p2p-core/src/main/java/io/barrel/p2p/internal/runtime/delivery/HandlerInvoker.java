@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.HandlerRegistry;
@@ -33,7 +32,6 @@ final class HandlerInvoker {
     // The documented name of the logger.
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.Inboxes");
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final HandlerRegistry handlers;
     private final Consumer<ExchangeInput> post;
     private final FailureReporter failures;
@@ -143,7 +141,8 @@ final class HandlerInvoker {
         }
     }
 
-    private ExchangeInput toResponse(Delivery delivery, @Nullable ByteBuffer payload, @Nullable Throwable failure) {
+    private static ExchangeInput toResponse(
+            Delivery delivery, @Nullable ByteBuffer payload, @Nullable Throwable failure) {
         if (failure != null) {
             return failed(delivery, failure, Level.DEBUG);
         }
@@ -156,17 +155,14 @@ final class HandlerInvoker {
     }
 
     /** Logs that a message could not be handled, and creates the response for the caller. */
-    ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
+    static ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
         Message message = delivery.message();
         HandlerFailure failure = HandlerFailure.of(thrown);
-        if (log.isEnabledForLevel(level)) {
-            StackTraceThrottle.Trace trace = traces.of(failure.thrown());
-            log.atLevel(level)
-                    .setCause(trace.cause())
-                    .addKeyValue("address", message.address())
-                    .addKeyValue("peer", message.from())
-                    .log("The handler of {} failed{}", message.address(), trace.suffix());
-        }
+        log.atLevel(level)
+                .setCause(failure.thrown())
+                .addKeyValue("address", message.address())
+                .addKeyValue("peer", message.from())
+                .log("The handler of {} failed", message.address());
         return new ExchangeInput.Failed(
                 delivery,
                 MessagingFailure.REMOTE_ERROR,

@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -71,20 +70,15 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
         }
     }
 
-    static void logFailure(Object listener, NodeApplicationEvent<?> event, StackTraceThrottle.Trace trace) {
+    static void logFailure(Object listener, NodeApplicationEvent<?> event, RuntimeException failure) {
         logger.atError()
-                .setCause(trace.cause())
+                .setCause(failure)
                 .addKeyValue("eventText", event.getPayload())
                 .addKeyValue("listener", listener)
-                .log(
-                        "A listener failed on {}; the other listeners are still called{}",
-                        event.getPayload(),
-                        trace.suffix());
+                .log("A listener failed on {}; the other listeners are still called", event.getPayload());
     }
 
     private static final class Listener extends ApplicationListenerMethodAdapter {
-
-        private final StackTraceThrottle traces = new StackTraceThrottle();
 
         Listener(String beanName, Class<?> type, Method method) {
             super(beanName, type, method);
@@ -103,7 +97,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
             try {
                 super.onApplicationEvent(event);
             } catch (RuntimeException e) {
-                logFailure(this, event, traces.of(e));
+                logFailure(this, event, e);
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
@@ -8,8 +7,6 @@ import org.springframework.context.support.AbstractApplicationContext;
 
 /** Publishes node events in a context without auto-configuration. Each listener is called, even if another throws. */
 final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
-
-    private final StackTraceThrottle traces = new StackTraceThrottle();
 
     /** Creates a multicaster for all listeners of a context, including those only created by their first event. */
     static NodeEventMulticaster of(AbstractApplicationContext context) {
@@ -27,7 +24,7 @@ final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
         try {
             super.invokeListener(listener, event);
         } catch (RuntimeException e) {
-            NodeEventListenerFactory.logFailure(listener, (NodeApplicationEvent<?>) event, traces.of(e));
+            NodeEventListenerFactory.logFailure(listener, (NodeApplicationEvent<?>) event, e);
         }
     }
 }

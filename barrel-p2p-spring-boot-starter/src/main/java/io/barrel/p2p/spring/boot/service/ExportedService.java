@@ -20,21 +20,12 @@ import org.slf4j.LoggerFactory;
  * @param text the methods as text, for callers of one that does not exist
  * @param methods the methods by their signature in calls
  * @param isOrdered as {@link P2pService#ordered}
- * @param responder calls the methods, and logs their failures
  */
 record ExportedService(
-        String bean,
-        Map<String, String> metadata,
-        String text,
-        Map<Signature, Method> methods,
-        boolean isOrdered,
-        MessageResponder responder)
+        String bean, Map<String, String> metadata, String text, Map<Signature, Method> methods, boolean isOrdered)
         implements MessageHandler {
 
-    ExportedService(
-            String bean, Map<String, String> metadata, String text, Map<Signature, Method> methods, boolean isOrdered) {
-        this(bean, metadata, text, methods, isOrdered, new MessageResponder(LoggerFactory.getLogger(P2pService.class)));
-    }
+    private static final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pService.class));
 
     @Override
     public CompletionStage<ByteBuffer> onMessage(Message message) {

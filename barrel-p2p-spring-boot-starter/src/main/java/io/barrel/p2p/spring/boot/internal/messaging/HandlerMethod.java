@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** A method that handles messages. */
 final class HandlerMethod implements MessageHandler {
 
-    private final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pHandler.class));
+    private static final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pHandler.class));
 
     private final BeanMethod<Message> method;
     private final ReplyWriter reply;

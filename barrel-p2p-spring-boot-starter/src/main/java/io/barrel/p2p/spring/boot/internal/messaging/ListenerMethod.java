@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.internal.messaging;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.Lagged;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
@@ -26,7 +25,6 @@ final class ListenerMethod implements GossipListener {
 
     private static final Logger logger = LoggerFactory.getLogger(P2pListener.class);
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final BeanMethod<Broadcast> method;
     private final List<BeanMethod<Lagged>> laggedMethods;
     private final Supplier<Optional<FailureReporter>> failures;
@@ -90,12 +88,11 @@ final class ListenerMethod implements GossipListener {
             logger.debug("Why it cannot be accepted", e);
             return e;
         } catch (InvocationTargetException e) {
-            StackTraceThrottle.Trace trace = traces.of(e.getTargetException());
             logger.atError()
                     .addKeyValue("topic", topic)
                     .addKeyValue("origin", origin)
-                    .setCause(trace.cause())
-                    .log("{} failed for a broadcast to {}{}", method.name(), topic, trace.suffix());
+                    .setCause(e.getTargetException())
+                    .log("{} failed for a broadcast to {}", method.name(), topic);
             return e.getTargetException();
         }
     }

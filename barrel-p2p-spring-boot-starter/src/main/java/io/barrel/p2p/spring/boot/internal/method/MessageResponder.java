@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import io.barrel.p2p.internal.base.concurrent.Futures;
-import io.barrel.p2p.internal.base.memory.StackTraceThrottle;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.io.IOException;
@@ -21,7 +20,6 @@ public final class MessageResponder {
     /** The empty reply. */
     public static final ByteBuffer EMPTY = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
-    private final StackTraceThrottle traces = new StackTraceThrottle();
     private final Logger logger;
 
     /** Creates a responder that logs failures to the given logger. */
@@ -115,12 +113,11 @@ public final class MessageResponder {
     }
 
     private void failed(Message message, String method, Throwable failure) {
-        StackTraceThrottle.Trace trace = traces.of(failure);
         logger.atError()
                 .addKeyValue("address", message.address())
                 .addKeyValue("peer", message.from())
-                .setCause(trace.cause())
-                .log("{} failed for a message to {}{}", method, message.address(), trace.suffix());
+                .setCause(failure)
+                .log("{} failed for a message to {}", method, message.address());
     }
 
     private record Answer(
