@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.testsupport.LogCapture;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +43,24 @@ class LogOfAClusterTests {
                             "came back: the cluster now has 6 members",
                             "failed: the cluster now has 5 members",
                             "came back: the cluster now has 6 members");
+        }
+    }
+
+    @Test
+    void memberThatRefutesASuspicionIsNotLoggedAsJoining() {
+        try (InMemoryCluster cluster = TestCluster.builder(3).seed(1).inMemory()) {
+            cluster.awaitConnected();
+            cluster.advance(MINUTE);
+            logged.events().clear();
+            List<MemberSuspected> suspicions = new ArrayList<>();
+            cluster.node(0).p2p().subscribe(MemberSuspected.class, suspicions::add);
+
+            cluster.pause(cluster.node(2));
+            cluster.advanceUntil(() -> !suspicions.isEmpty(), MINUTE);
+            cluster.resume(cluster.node(2));
+            cluster.advance(MINUTE);
+
+            assertThat(logLines(cluster.node(0))).isEmpty();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeJoined;
@@ -9,7 +10,6 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.text.LogSafeText;
-import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -18,10 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +38,7 @@ final class MembershipEventLog {
     /** How many names a line has; of the others it gives only the number. */
     static final int MAX_NAMES = 8;
 
-    /** How many members are remembered as gone, so that they can be logged as back. */
+    /** How many members are remembered as gone, so that they can be logged as back, and how many as suspected. */
     static final int MAX_GONE = 1_024;
 
     // The documented name of the logger of these events.
@@ -50,15 +48,15 @@ final class MembershipEventLog {
     private final String cluster;
     private final Loop loop;
     private final IntSupplier alive;
-    private final Function<NodeId, Optional<Link>> links;
-    private final BooleanSupplier foundNobody;
     private final Map<NodeId, Change> changes = new LinkedHashMap<>();
     private final Set<NodeId> gone = Collections.newSetFromMap(new LruMap<>(MAX_GONE));
-    private @Nullable Contact contact;
-    /** Whether this node has had a neighbour since it started, or since it last left the cluster. */
-    private boolean hadNeighbour;
-    /** The greatest incarnation, and so the latest start, of the members that this node has known. */
-    private long latestStart;
+
+    /** The incarnations of the suspected members, which tell a refutation from a restart. */
+    private final Map<NodeId, Long> suspected = new LruMap<>(MAX_GONE);
+
+    /** The neighbour that this node has gained while it had none. */
+    private @Nullable NodeId contact;
+
     /** How many members there were before: a node that has left knows none any more. */
     private int members;
     /** Set while there is something to log. */
@@ -73,45 +71,16 @@ final class MembershipEventLog {
     }
 
     /**
-     * The neighbour that this node has gained while it had none.
-     *
-     * @param isNewcomer whether it started later than this node and all members that this node has known; never while
-     *     this node is in its first search for seed nodes
-     * @param isDialled whether this node has dialled it
-     * @param isFirst whether it is the first neighbour since this node started or left
-     */
-    private record Contact(NodeId node, boolean isNewcomer, boolean isDialled, boolean isFirst) {
-
-        /**
-         * Whether this node has joined the contact, and not the reverse. A newcomer joins this node, unless it comes
-         * with further members, which may be a running cluster, or this node has dialled it for its own first join.
-         */
-        boolean wasJoined(int members) {
-            return !isNewcomer || members > 2 || (isDialled && isFirst);
-        }
-    }
-
-    /**
      * The log of a node.
      *
      * @param cluster its name
      * @param alive returns how many members are alive, this node included
-     * @param links returns the link to a peer
-     * @param foundNobody returns whether a search for seed nodes has ended without reaching one
      */
-    MembershipEventLog(
-            NodeId self,
-            String cluster,
-            Loop loop,
-            IntSupplier alive,
-            Function<NodeId, Optional<Link>> links,
-            BooleanSupplier foundNobody) {
+    MembershipEventLog(NodeId self, String cluster, Loop loop, IntSupplier alive) {
         this.self = self;
         this.cluster = cluster;
         this.loop = loop;
         this.alive = alive;
-        this.links = links;
-        this.foundNobody = foundNobody;
     }
 
     /** Takes events in their order, and logs them soon. */
@@ -140,27 +109,17 @@ final class MembershipEventLog {
                     .log("{}: {}", LogSafeText.of(event.text()), LogSafeText.of(event.toString()));
         }
         if (event instanceof MemberUp up) {
-            latestStart = Math.max(latestStart, up.incarnation());
-            boolean back = gone.remove(up.node());
-            // It was marked dead by mistake, as members on the other side briefly are when a network partition heals.
-            if (changes.get(up.node()) == Change.FAILED) {
-                changes.remove(up.node());
-            } else {
-                recordChange(up.node(), back ? Change.CAME_BACK : Change.JOINED);
-            }
+            onUp(up);
+        } else if (event instanceof MemberSuspected suspicion) {
+            suspected.put(suspicion.node(), suspicion.incarnation());
         } else if (event instanceof MemberDown down) {
             recordChange(down.node(), down.left() ? Change.LEFT : Change.FAILED);
+            suspected.remove(down.node());
             gone.add(down.node());
         } else if (event instanceof NodeJoined joined) {
-            Optional<Link> link = links.apply(joined.contact());
-            contact = new Contact(
-                    joined.contact(),
-                    link.filter(this::isToNewcomer).isPresent(),
-                    link.filter(Link::dialled).isPresent(),
-                    !hadNeighbour);
-            hadNeighbour = true;
+            contact = joined.contact();
         } else if (event instanceof NodeLeft) {
-            hadNeighbour = false;
+            suspected.clear();
             flush();
             log.atInfo().addKeyValue("node", self).log("Left cluster '{}'", cluster);
         } else if (event instanceof NodeRevoked revoked) {
@@ -175,9 +134,18 @@ final class MembershipEventLog {
         }
     }
 
-    private boolean isToNewcomer(Link link) {
-        long latestKnown = Math.max(latestStart, link.localSession().incarnation());
-        return link.session().incarnation() > latestKnown && (hadNeighbour || foundNobody.getAsBoolean());
+    private void onUp(MemberUp up) {
+        if (Objects.equals(suspected.remove(up.node()), up.incarnation())) {
+            // It has refuted a suspicion, and was a member all along.
+            return;
+        }
+        boolean back = gone.remove(up.node());
+        // It was marked dead by mistake, as members on the other side briefly are when a network partition heals.
+        if (changes.get(up.node()) == Change.FAILED) {
+            changes.remove(up.node());
+        } else {
+            recordChange(up.node(), back ? Change.CAME_BACK : Change.JOINED);
+        }
     }
 
     /** Only the last change of a member is logged, at its place in the order. */
@@ -191,14 +159,20 @@ final class MembershipEventLog {
             flushTask.cancel();
             flushTask = null;
         }
-        if (contact != null && contact.wasJoined(members)) {
+        if (contact != null) {
+            // Both ends of a first link may log this, and neither knows which of them was the cluster.
             log.atInfo()
                     .addKeyValue("node", self)
-                    .addKeyValue("peer", contact.node())
-                    .log("Joined cluster '{}' through {}{}", cluster, contact.node(), members(2));
+                    .addKeyValue("peer", contact)
+                    .log(
+                            "Joined cluster '{}' through {}, or {} joined this node{}",
+                            cluster,
+                            contact,
+                            contact,
+                            members(2));
+            contact = null;
             changes.values().removeIf(change -> change == Change.JOINED || change == Change.CAME_BACK);
         }
-        contact = null;
         List<NodeId> same = new ArrayList<>();
         Change last = null;
         for (Map.Entry<NodeId, Change> next : changes.entrySet()) {

@@ -48,9 +48,7 @@ final class SnapshotPublisher {
                 context.settings.self().node(),
                 context.revocations.cluster(),
                 context.loop,
-                () -> machine.roster().view().count(MemberStatus.ALIVE),
-                links::link,
-                () -> contacts.known() >= 0);
+                () -> machine.roster().view().count(MemberStatus.ALIVE));
         this.lastNeighbour = new LastNeighbourProbe(context.loop, peer -> {
             losses.onPortClosed(peer);
             publishViews();

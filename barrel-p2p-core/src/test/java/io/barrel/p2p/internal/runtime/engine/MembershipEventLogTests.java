@@ -19,7 +19,6 @@ import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.LogCapture;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -36,8 +35,7 @@ class MembershipEventLogTests {
 
     private final ManualLoop loop = new ManualLoop();
     private int alive = 3;
-    private final MembershipEventLog log =
-            new MembershipEventLog(SELF, "orders", loop, () -> alive, peer -> Optional.empty(), () -> false);
+    private final MembershipEventLog log = new MembershipEventLog(SELF, "orders", loop, () -> alive);
 
     @Test
     void nodeThatJoinsHasOneLineHoweverManyMembersItFinds() {
@@ -49,7 +47,9 @@ class MembershipEventLogTests {
 
         loop.advance(MembershipEventLog.BATCH_MILLIS / 2);
 
-        assertThat(info()).containsExactly("Joined cluster 'orders' through b@test: the cluster now has 3 members");
+        assertThat(info())
+                .containsExactly(
+                        "Joined cluster 'orders' through b@test, or b@test joined this node: the cluster now has 3 members");
     }
 
     @Test
@@ -85,6 +85,32 @@ class MembershipEventLogTests {
         publish(new MemberDown(B, 1, false, C, SuspicionReason.LINK_LOST), new MemberUp(B, 2));
 
         assertThat(info()).containsExactly("b@test joined: the cluster now has 3 members");
+    }
+
+    @Test
+    void memberThatRefutesASuspicionHasNoLine() {
+        publish(new MemberUp(B, 1));
+        publish(new MemberSuspected(B, 1, C, SuspicionReason.LINK_LOST));
+
+        publish(new MemberUp(B, 1));
+
+        assertThat(info()).containsExactly("b@test joined: the cluster now has 3 members");
+    }
+
+    @Test
+    void suspectedMemberThatRestartsOrIsMarkedDeadHasALine() {
+        publish(
+                new MemberSuspected(B, 1, D, SuspicionReason.LINK_LOST),
+                new MemberSuspected(C, 1, D, SuspicionReason.LINK_LOST));
+
+        publish(new MemberUp(B, 2), new MemberDown(C, 1, false, D, SuspicionReason.LINK_LOST));
+        publish(new MemberUp(C, 1));
+
+        assertThat(info())
+                .containsExactly(
+                        "b@test joined: the cluster now has 3 members",
+                        "c@test failed: the cluster now has 3 members",
+                        "c@test came back: the cluster now has 3 members");
     }
 
     @Test
@@ -134,7 +160,8 @@ class MembershipEventLogTests {
         log.report(List.of(new MemberUp(C, 1)));
         loop.advance(MembershipEventLog.BATCH_MILLIS);
 
-        assertThat(info()).containsExactly("Joined cluster 'orders' through b@test", "c@test joined");
+        assertThat(info())
+                .containsExactly("Joined cluster 'orders' through b@test, or b@test joined this node", "c@test joined");
     }
 
     @Test
