@@ -35,8 +35,9 @@ public interface PeerStream extends AutoCloseable {
     Map<String, String> context();
 
     /**
-     * The bytes that the other application writes. Reading blocks until there are some. Closing it does nothing: close
-     * the stream itself.
+     * The bytes that the other application writes. Reading blocks until there are some. As with a socket,
+     * {@link InputStream#available} counts those that have arrived and are unread. Closing it does nothing: close the
+     * stream itself.
      */
     InputStream input();
 
@@ -60,7 +61,7 @@ public interface PeerStream extends AutoCloseable {
     Flow.Subscriber<ByteBuffer> sender();
 
     /**
-     * Sends bytes.
+     * Sends bytes. Cancelling the returned stage does not stop the write, which then still needs the content.
      *
      * @param content position to limit; must not be changed before the returned stage completes
      * @return completes when more may be written. If the application does not wait for that, the stream fails with

@@ -8,6 +8,7 @@ import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.stream.StreamHandler;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,43 @@ class StreamsInClusterTests {
             assertEcho(stream);
             stream.output().close();
             assertThat(stream.input().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void bytesThatHaveArrivedAreAvailableToOneRead() throws IOException {
+        try (InMemoryCluster cluster = TestCluster.inMemory(2);
+                PeerStream stream = open(cluster)) {
+            InputStream in = stream.input();
+            assertThat(in.available()).isZero();
+            stream.output().write(CONTENT, 0, 100);
+            cluster.advance(Duration.ofSeconds(1));
+            assertThat(in.available()).isEqualTo(100);
+
+            byte[] read = new byte[CONTENT.length];
+            assertThat(in.read(read, 0, 1)).isOne();
+            stream.output().write(CONTENT, 100, CONTENT.length - 100);
+            cluster.advance(Duration.ofSeconds(1));
+
+            assertThat(in.available()).isEqualTo(CONTENT.length - 1);
+            assertThat(in.read(read, 1, in.available())).isEqualTo(CONTENT.length - 1);
+            assertThat(read).isEqualTo(CONTENT);
+            assertThat(in.available()).isZero();
+        }
+    }
+
+    @Test
+    void bytesThatAResetHasDiscardedAreNotAvailable() throws IOException {
+        try (InMemoryCluster cluster = TestCluster.inMemory(2);
+                PeerStream stream = open(cluster)) {
+            stream.output().write(CONTENT);
+            cluster.advance(Duration.ofSeconds(1));
+            assertThat(stream.input().available()).isEqualTo(CONTENT.length);
+
+            stream.reset(1);
+            cluster.advance(Duration.ofSeconds(1));
+
+            assertThat(stream.input().available()).isZero();
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +57,7 @@ final class PeerInputStream extends InputStream {
 
     private int take(byte[] into, int offset, int length) throws IOException {
         int read = 0;
-        while (read < length && (read == 0 ? fill() : hasBuffered())) {
+        while (read < length && (read == 0 ? fill() : refill())) {
             ByteBuffer first = buffered.element();
             int size = Math.min(length - read, first.remaining());
             first.get(into, offset + read, size);
@@ -91,6 +92,17 @@ final class PeerInputStream extends InputStream {
         return hasBuffered();
     }
 
+    /** Takes further bytes if they have arrived, so that one read returns all that {@link #available} has counted. */
+    private boolean refill() {
+        try {
+            return hasBuffered() || (channel.unread() > 0 && fill());
+        } catch (IOException e) {
+            // The caller first gets the bytes that it has read. The failed future or the interrupt stays for its next
+            // read.
+            return false;
+        }
+    }
+
     private boolean hasBuffered() {
         while (!buffered.isEmpty() && !buffered.element().hasRemaining()) {
             channel.release(buffered.remove());
@@ -104,9 +116,15 @@ final class PeerInputStream extends InputStream {
             return 0;
         }
         try {
-            return buffered.stream().mapToInt(ByteBuffer::remaining).sum();
+            List<ByteBuffer> pending =
+                    next != null && next.isDone() && !next.isCompletedExceptionally() ? next.join() : List.of();
+            return remaining(buffered) + remaining(pending) + channel.unread();
         } finally {
             reading.unlock();
         }
+    }
+
+    private static int remaining(Collection<ByteBuffer> buffers) {
+        return buffers.stream().mapToInt(ByteBuffer::remaining).sum();
     }
 }

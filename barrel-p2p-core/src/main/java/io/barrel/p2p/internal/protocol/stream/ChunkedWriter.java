@@ -31,7 +31,8 @@ public final class ChunkedWriter {
         writeRest();
         rest = content.duplicate();
         writeChunk();
-        return completion(rest);
+        // A copy, because a future that the caller cancels would not write the next chunk.
+        return rest.hasRemaining() ? completion(rest).copy() : written;
     }
 
     /** See {@link PeerStream#finish}. */

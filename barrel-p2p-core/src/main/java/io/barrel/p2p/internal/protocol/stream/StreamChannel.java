@@ -54,4 +54,7 @@ public interface StreamChannel {
 
     /** See {@link PeerStream#arrived}. */
     long arrived();
+
+    /** How many bytes have arrived that no {@link #read} has got yet; none after the stream has ended early. */
+    int unread();
 }

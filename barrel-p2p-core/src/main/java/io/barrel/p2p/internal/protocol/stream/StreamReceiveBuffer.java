@@ -12,7 +12,7 @@ import java.util.List;
  * window beyond what the application has read, but at most the credit beyond what has arrived. The window grows when
  * it was the limit and the application reads everything.
  *
- * <p>Its state is confined to the loop. Any thread may read the volatile count of bytes.
+ * <p>Its state is confined to the loop. Any thread may read the volatile counts of bytes.
  */
 final class StreamReceiveBuffer {
 
@@ -39,6 +39,10 @@ final class StreamReceiveBuffer {
     private final Deque<ByteBuffer> blocks = new ArrayDeque<>();
     private int window;
     private volatile long bytes;
+
+    /** How many bytes {@link #blocks} has. */
+    private volatile int unread;
+
     private long consumed;
     private boolean ended;
     private boolean endConsumed;
@@ -73,6 +77,7 @@ final class StreamReceiveBuffer {
         if (end > bytes) {
             content.position(content.position() + (int) known);
             add(content);
+            unread = (int) (end - consumed);
             bytes = end;
         } else {
             // The peer may not know that these bytes have arrived.
@@ -80,9 +85,9 @@ final class StreamReceiveBuffer {
         }
         ended |= data.last() && end == bytes;
         // Whether unread bytes limit the peer. If not, the path is the limit, and a larger window would not help.
-        boolean unread = consumed + window < bytes + credit.bytes();
-        credit.onArrived(bytes, data.more(), unread, now);
-        starved |= data.more() && unread;
+        boolean limitedByReader = consumed + window < bytes + credit.bytes();
+        credit.onArrived(bytes, data.more(), limitedByReader, now);
+        starved |= data.more() && limitedByReader;
     }
 
     private void add(ByteBuffer content) {
@@ -122,6 +127,7 @@ final class StreamReceiveBuffer {
             next.add(block);
         }
         consumed += size;
+        unread = (int) (bytes - consumed);
         endConsumed |= next.isEmpty();
         if (starved && blocks.isEmpty()) {
             starved = false;
@@ -193,9 +199,15 @@ final class StreamReceiveBuffer {
         return bytes;
     }
 
+    /** How many bytes the application can take. Any thread. */
+    int unread() {
+        return unread;
+    }
+
     /** The application reads no more. */
     void clear() {
         blocks.clear();
+        unread = 0;
         budget.release(window);
         window = 0;
     }

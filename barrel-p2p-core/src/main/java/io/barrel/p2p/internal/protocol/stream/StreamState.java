@@ -283,4 +283,9 @@ public final class StreamState {
     public long arrived() {
         return in.bytes();
     }
+
+    /** How many bytes wait for {@link #read}; none after an early end. Any thread. */
+    public int unread() {
+        return in.unread();
+    }
 }

@@ -273,4 +273,9 @@ final class OpenStream implements StreamChannel {
     public long arrived() {
         return state.arrived();
     }
+
+    @Override
+    public int unread() {
+        return state.unread();
+    }
 }

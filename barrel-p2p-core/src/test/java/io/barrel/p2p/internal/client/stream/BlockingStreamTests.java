@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.stream;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -35,6 +36,34 @@ class BlockingStreamTests {
 
         assertThat(in.readNBytes(2)).containsExactly(7, 8);
         assertThat(channel.reads).hasSize(1);
+    }
+
+    @Test
+    void bytesOfAnInterruptedReadAreAvailable() throws IOException {
+        InputStream in = new PeerInputStream(channel);
+        assertInterrupted(in::read);
+        assertThat(in.available()).isZero();
+
+        channel.reads.get(0).complete(List.of(ByteBuffer.wrap(new byte[] {7, 8})));
+        channel.unread = 3;
+
+        assertThat(in.available()).isEqualTo(5);
+    }
+
+    @Test
+    void readThatFailsHalfwayReturnsItsBytesFirst() throws IOException {
+        InputStream in = new PeerInputStream(channel);
+        assertInterrupted(in::read);
+        channel.reads.get(0).complete(List.of(ByteBuffer.wrap(new byte[] {7, 8})));
+        channel.unread = 3;
+
+        Thread.currentThread().interrupt();
+        int read = in.read(new byte[5]);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(read).isEqualTo(2);
+        channel.reads.get(1).completeExceptionally(new IOException("reset"));
+        assertThatIOException().isThrownBy(in::read).withMessage("reset");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ManualStreamChannel implements StreamChannel {
 
     final List<CompletableFuture<List<ByteBuffer>>> reads = new CopyOnWriteArrayList<>();
+    int unread;
     final List<ByteBuffer> returned = new ArrayList<>();
     public final List<CompletableFuture<Void>> writes = new ArrayList<>();
     public final List<String> ends = new ArrayList<>();
@@ -80,5 +81,10 @@ public final class ManualStreamChannel implements StreamChannel {
     @Override
     public long arrived() {
         return 0;
+    }
+
+    @Override
+    public int unread() {
+        return unread;
     }
 }

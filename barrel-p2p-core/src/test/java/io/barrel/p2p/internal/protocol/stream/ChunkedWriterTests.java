@@ -37,6 +37,15 @@ class ChunkedWriterTests {
     }
 
     @Test
+    void cancelledWriteIsSentWhole() {
+        writes.write(ByteBuffer.wrap(bytes)).cancel(true);
+
+        channel.takeAll();
+
+        assertThat(channel.content.size()).isEqualTo(bytes.length);
+    }
+
+    @Test
     void nothingOvertakesTheRestOfALongWrite() {
         CompletableFuture<Void> first = writes.write(ByteBuffer.wrap(bytes, 0, LONG));
         writes.write(ByteBuffer.wrap(bytes, LONG, 100));
