@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MemoryConnection {
 
-    /** Bytes that may wait for a peer that does not read: four frames of the largest size. */
+    /** Bytes of the control stream, or of the lanes, that may wait for a peer: four frames of the largest size. */
     private static final int MAX_UNACKNOWLEDGED = 4 * Limits.MAX_FRAME_PAYLOAD;
 
     /** How long an ended connection still answers that it has ended. */
@@ -164,10 +164,16 @@ final class MemoryConnection {
         return retransmitQueue.bytes();
     }
 
+    /** Bytes of the control stream that were sent and not acknowledged. */
+    int unacknowledgedControl() {
+        return retransmitQueue.controlBytes();
+    }
+
     void send(MemoryMessage message) {
         if (!ended) {
             retransmitQueue.send(message);
-            if (retransmitQueue.bytes() > MAX_UNACKNOWLEDGED) {
+            int control = unacknowledgedControl();
+            if (Math.max(control, unacknowledged() - control) > MAX_UNACKNOWLEDGED) {
                 close(CloseReason.OVERFLOW, "the peer does not read");
             }
         }

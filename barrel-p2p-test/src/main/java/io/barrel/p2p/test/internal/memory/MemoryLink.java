@@ -83,7 +83,7 @@ final class MemoryLink extends AuthenticatedLink {
 
     @Override
     public long pendingBytes() {
-        return 0;
+        return connection.unacknowledgedControl();
     }
 
     @Override
@@ -93,18 +93,22 @@ final class MemoryLink extends AuthenticatedLink {
 
     @Override
     public void send(Frame frame) {
-        if (state == State.UP && !connection.hasEnded()) {
-            connection.traffic().frameSent();
-            closedPort.onSending();
-            connection.send(new MemoryMessage.Payload(frame.protocol(), frame.assemble()));
-            full |= connection.unacknowledged() >= LANE_HIGH_WATER;
-        }
+        send(frame, false);
     }
 
     /** There is only one lane here. */
     @Override
     public void send(int lane, Frame frame) {
-        send(frame);
+        send(frame, true);
+    }
+
+    private void send(Frame frame, boolean isOnLane) {
+        if (state == State.UP && !connection.hasEnded()) {
+            connection.traffic().frameSent();
+            closedPort.onSending();
+            connection.send(new MemoryMessage.Payload(frame.protocol(), frame.assemble(), isOnLane));
+            full |= connection.unacknowledged() >= LANE_HIGH_WATER;
+        }
     }
 
     @Override

@@ -12,14 +12,19 @@ sealed interface MemoryMessage {
     /** The client has finished the authentication: frames may follow. */
     record ControlStream() implements MemoryMessage {}
 
-    /** A frame; the buffer belongs to the receiver. */
-    record Payload(int protocol, ByteBuffer bytes) implements MemoryMessage {}
+    /** A frame of a data lane or of the control stream; the buffer belongs to the receiver. */
+    record Payload(int protocol, ByteBuffer bytes, boolean isOnLane) implements MemoryMessage {}
 
     /** The sender sends no more frames; answered by {@link GoodbyeAck}. */
     record Goodbye(CloseReason reason) implements MemoryMessage {}
 
     /** The other side has received all frames, and sends no more either. */
     record GoodbyeAck() implements MemoryMessage {}
+
+    /** Whether a real link would send it on a data lane. */
+    default boolean isOnLane() {
+        return false;
+    }
 
     /** An estimate of its size in bytes: the payload and its headers. */
     default int size() {

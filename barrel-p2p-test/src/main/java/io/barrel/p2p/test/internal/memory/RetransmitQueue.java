@@ -17,6 +17,7 @@ final class RetransmitQueue {
     private final Map<Long, Sent> unacknowledged = new HashMap<>();
     private long next;
     private int bytes;
+    private int controlBytes;
     private boolean closed;
 
     /** Sends a numbered message over the network. */
@@ -44,6 +45,11 @@ final class RetransmitQueue {
         return bytes;
     }
 
+    /** How many of those bytes belong to no data lane. */
+    int controlBytes() {
+        return controlBytes;
+    }
+
     void send(MemoryMessage message) {
         if (closed) {
             return;
@@ -51,7 +57,7 @@ final class RetransmitQueue {
         long number = next++;
         Sent sent = new Sent(message);
         unacknowledged.put(number, sent);
-        bytes += message.size();
+        count(message, message.size());
         transmit(number, sent, INITIAL_RETRANSMIT_MILLIS);
     }
 
@@ -65,8 +71,13 @@ final class RetransmitQueue {
         Sent sent = unacknowledged.remove(number);
         if (sent != null) {
             sent.retransmitTimer.cancel();
-            bytes -= sent.message.size();
+            count(sent.message, -sent.message.size());
         }
+    }
+
+    private void count(MemoryMessage message, int change) {
+        bytes += change;
+        controlBytes += message.isOnLane() ? 0 : change;
     }
 
     void close() {
