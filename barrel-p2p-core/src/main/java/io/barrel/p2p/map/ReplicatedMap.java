@@ -24,7 +24,8 @@ import java.util.concurrent.CompletionStage;
  * The returned {@code CompletionStage} completes when the change is on the disk of this node. Replication is
  * independent of that. The stage fails with {@link MapFullException} if there is no room, with
  * {@link IllegalStateException} while the node is stopped, and with {@link io.barrel.p2p.store.StoreException} if the
- * change was made and reaches all nodes, but cannot be written to the disk of this node now.
+ * change was made and reaches all nodes, but cannot be written to the disk of this node now. Cancelling the
+ * stage does not stop the change.
  *
  * <p>If a key is stored in several serialized forms, {@code put} deletes those that are no larger than its own, because
  * a larger one may have a field that this node does not know. A remaining form reappears when the later one expires,

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import io.barrel.p2p.wire.NodeId;
-import java.util.concurrent.CompletableFuture;
 
 /** What the service registry needs from a running node. Any thread. */
 public interface ServicePort extends StateGateway {
@@ -24,9 +23,4 @@ public interface ServicePort extends StateGateway {
 
     /** Whether this node has just joined and is still learning what the cluster knows. */
     boolean isCatchingUp();
-
-    /** A future that completes as the given one does, and for which an application may wait. */
-    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
-        return future;
-    }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,20 +211,25 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
             batch.add(next);
             bytes += size;
         }
-        CompletionStage<Void> written = CompletableFuture.completedFuture(null);
-        for (List<SerializedEntry> next : batches) {
+        if (batches.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        // The later stages are of the kind of the first, which advances the time of an in-memory cluster.
+        CompletionStage<Void> written = putBatch(batches.get(0));
+        for (List<SerializedEntry> next : batches.subList(1, batches.size())) {
             written = written.thenCompose(previous -> putBatch(next));
         }
-        return written;
+        // A stage that the caller cancels or times out skips its function, so the caller gets one without any.
+        return written.thenApply(Function.identity());
     }
 
     private CompletionStage<Void> putBatch(List<SerializedEntry> batch) {
         long ttlMillis = defaultTtlMillis();
         return maps.write(
                 name,
-                port -> CompletableFuture.allOf(batch.stream()
+                port -> port.awaitable(CompletableFuture.allOf(batch.stream()
                         .map(entry -> maps.apply(port, put(entry, ttlMillis, false), entry.key()))
-                        .toArray(CompletableFuture<?>[]::new)));
+                        .toArray(CompletableFuture<?>[]::new))));
     }
 
     @Override

@@ -53,4 +53,9 @@ public interface StateGateway {
      * @throws IllegalArgumentException if there is no replicated state with that name
      */
     <P extends ReplicatedState> P state(String name, Class<P> type);
+
+    /** The future that an application gets. In a cluster with virtual time, waiting for it lets time pass. */
+    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return future;
+    }
 }

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.state.claim;
 import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 
 /** What the clients of seats need from a running node. Any thread. */
 public interface ClaimPort extends StateGateway {
@@ -38,9 +37,4 @@ public interface ClaimPort extends StateGateway {
      * @return cancels the task
      */
     Runnable schedule(long delayMillis, Runnable task);
-
-    /** The future that an application gets. In a cluster with virtual time, waiting for it lets time pass. */
-    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
-        return future;
-    }
 }
