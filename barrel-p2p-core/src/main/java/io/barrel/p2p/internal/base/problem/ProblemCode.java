@@ -78,6 +78,7 @@ public enum ProblemCode {
     LOCK_ORPHANED("locks"),
     LEASE_UNAVAILABLE("leaders"),
     ELECTION_WITHOUT_LEADER("leaders"),
+    LEADERSHIP_LISTENER_FAILED("leaders"),
     PARTITIONS_WITHOUT_OWNER("shards");
 
     private final String section;

@@ -4,6 +4,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.LeaseKeeper;
 import io.barrel.p2p.internal.client.lease.Leases;
@@ -112,7 +113,12 @@ final class Campaign implements SeatListener {
         return current().isPresent();
     }
 
-    private Optional<Leadership> current() {
+    /** The problem of the current leadership, if it has one. */
+    Optional<Problem> problem() {
+        return current().flatMap(HeldLeadership::problem);
+    }
+
+    private Optional<HeldLeadership> current() {
         HeldLeadership held = leadership;
         return held == null || held.isExpired() ? Optional.empty() : Optional.of(held);
     }
@@ -299,11 +305,14 @@ final class Campaign implements SeatListener {
             }
         }
 
-        private void call(@Nullable Leadership now) {
+        private void call(@Nullable HeldLeadership now) {
             try {
                 listener.changed(now);
             } catch (Throwable e) {
                 // Other languages throw undeclared checked exceptions, and the next change must still be delivered.
+                if (now != null) {
+                    now.onListenerFailed(e);
+                }
                 log.atError()
                         .setCause(e)
                         .addKeyValue("election", election)
@@ -326,7 +335,7 @@ final class Campaign implements SeatListener {
 
         @Override
         public Optional<Leadership> leadership() {
-            return current();
+            return current().map(Leadership.class::cast);
         }
 
         @Override

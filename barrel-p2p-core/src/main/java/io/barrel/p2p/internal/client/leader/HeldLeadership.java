@@ -2,10 +2,13 @@ package io.barrel.p2p.internal.client.leader;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.LeaseKeeper;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.leader.LeadershipLostException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A leadership of this node.
  *
- * <p>Any thread may call it; the reason of its end is volatile.
+ * <p>Any thread may call it; the reason of its end and the failure of a listener are volatile.
  */
 final class HeldLeadership implements Leadership {
 
@@ -25,6 +28,9 @@ final class HeldLeadership implements Leadership {
     private final Claims claims;
     private final CompletableFuture<LossReason> lost = new CompletableFuture<>();
     private volatile @Nullable LossReason reason;
+
+    /** The class of what a listener threw when it was called with this leadership. */
+    private volatile @Nullable String listenerFailure;
 
     /**
      * Creates a leadership that is held until {@link #end}.
@@ -54,6 +60,26 @@ final class HeldLeadership implements Leadership {
     void end(LossReason why) {
         reason = why;
         claims.complete(lost, why);
+    }
+
+    void onListenerFailed(Throwable failure) {
+        listenerFailure = failure.getClass().getName();
+    }
+
+    /** The problem of a leader that may not do its work; empty unless a listener has thrown. */
+    Optional<Problem> problem() {
+        return Optional.ofNullable(listenerFailure)
+                .map(failure -> ProblemCode.LEADERSHIP_LISTENER_FAILED
+                        .error(
+                                election,
+                                "This node leads, but a listener threw " + failure
+                                        + " when the leadership began, so its"
+                                        + " work may run nowhere. The call is not repeated.",
+                                "Read the log of this node and fix the cause. Then make this node resign (POST"
+                                        + " /actuator/p2p/leaders/" + election
+                                        + "), so that the listener of the next leader"
+                                        + " is called.")
+                        .alreadyLogged());
     }
 
     @Override

@@ -225,6 +225,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
 
     @Override
     public void registerChecks(Problems problems) {
+        problems.check(() -> campaigns.values().stream().flatMap(campaign -> campaign.problem().stream()));
         problems.check(
                 () -> elections().stream()
                         .filter(election -> election.vacancy().compareTo(Problem.GRACE_PERIOD) >= 0)

@@ -6,8 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.test.InMemoryCluster;
+import io.barrel.p2p.test.TestCluster;
+import io.barrel.p2p.test.TestNode;
+import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +71,32 @@ class LeadersPageTests {
             assertThat(nodes)
                     .filteredOn(node -> node.context.getBean(Mailboxes.class).isMine("ada@example.org"))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void feedThatCannotStartIsStartedByTheNextLeader() {
+        try (InMemoryCluster cluster = TestCluster.inMemory(2)) {
+            cluster.awaitConnected();
+            List<NodeId> attempts = new ArrayList<>();
+            for (TestNode node : cluster.nodes()) {
+                new FeedConfiguration().feedCandidacy(node.p2p().leaders(), running -> {
+                    if (running && attempts.add(node.name()) && attempts.size() == 1) {
+                        throw new IllegalStateException("the feed refuses the connection");
+                    }
+                });
+            }
+
+            cluster.advance(Duration.ofMinutes(1));
+
+            assertThat(attempts).hasSize(2).doesNotHaveDuplicates();
+            assertThat(cluster.node(0)
+                            .p2p()
+                            .leaders()
+                            .leader("feed")
+                            .orElseThrow()
+                            .node())
+                    .isEqualTo(attempts.get(1));
         }
     }
 

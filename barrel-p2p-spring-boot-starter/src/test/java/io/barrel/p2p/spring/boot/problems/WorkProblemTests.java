@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
@@ -13,6 +14,8 @@ import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -125,6 +128,30 @@ class WorkProblemTests extends ProblemRows {
         endsAfter(
                 "fewer candidates than its minimumCandidates",
                 () -> cluster.start("b").node().leaders().campaign("rollup", quorum));
+    }
+
+    @Row(ProblemCode.LEADERSHIP_LISTENER_FAILED)
+    void leadershipListenerThrows() {
+        Instance a = cluster.start("a");
+        absentOn(a);
+        List<Boolean> calls = new CopyOnWriteArrayList<>();
+
+        Candidacy candidacy = a.node().leaders().campaign("feed");
+        candidacy.listen(leadership -> {
+            calls.add(leadership != null);
+            work();
+        });
+
+        assertThat(begins("error", "feed")).contains("java.lang.IllegalStateException");
+        assertThat(candidacy.leadership()).isPresent();
+        assertThat(calls).containsOnlyOnce(true);
+        calls.clear();
+        endsAfter("make this node resign", () -> {
+            cluster.join(candidacy.resign(Duration.ofSeconds(5)));
+            cluster.await("the loss is delivered", () -> !calls.isEmpty());
+            broken = false;
+        });
+        assertThat(calls).containsExactly(false, true);
     }
 
     @Row(ProblemCode.PARTITIONS_WITHOUT_OWNER)

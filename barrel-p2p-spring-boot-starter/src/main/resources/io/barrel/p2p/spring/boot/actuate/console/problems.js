@@ -13,6 +13,7 @@ const TITLES = {
     reminders_unattended: "Reminders without a listener",
     payload_not_serializable: "Payload not serializable",
     election_without_leader: "No leader",
+    leadership_listener_failed: "Leadership listener failed",
     partitions_without_owner: "Unowned partitions",
     member_suspected: "Member suspected",
     members_lost: "Members lost",
