@@ -14,9 +14,9 @@ public interface LeadershipListener {
      * time, the listener may be called for the last change only. The leadership may have ended before the call: check
      * {@link Leadership#isHeld}.
      *
-     * <p>If this method throws, the exception is logged and the call is not repeated, but later changes are delivered. A
-     * leader goes on leading, and reports the problem {@code leadership_listener_failed} until that leadership ends. To
-     * let another candidate try, {@linkplain Candidacy#resign resign}.
+     * <p>If this method throws, the exception is logged and the call is not repeated, but later changes are delivered.
+     * A leader goes on leading, and reports the problem {@code leadership_listener_failed} until that leadership ends.
+     * To let another candidate try, {@linkplain Candidacy#resign resign}.
      *
      * @param leadership the leadership of this node; null if it does not lead
      */
