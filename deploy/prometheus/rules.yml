@@ -1,4 +1,5 @@
 # Alerts for nodes of Barrel P2P: docs/how-to/monitoring.md says what to do for each. rules_test.yml has their tests.
+# A minimum over nodes is taken for each namespace, because one job often scrapes several clusters, and a healthy one would hide the others.
 groups:
   - name: barrel-p2p-recorded
     rules:
@@ -105,12 +106,12 @@ groups:
 
       - alert: BarrelP2pNoLeader
         # No node knows a leader: one that was started a moment ago, or is cut off, may know none of its own.
-        expr: min by (job) (barrel_p2p_leader_elections{leader="nobody"}) > 0
+        expr: min by (job, namespace) (barrel_p2p_leader_elections{leader="nobody"}) > 0
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "No leader for an election of {{ $labels.job }}"
+          summary: "No leader for an election of {{ $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }}"
           description: "{{ $value | humanize }} elections have had candidates and no leader for two minutes."
           runbook: docs/how-to/monitoring.md#barrelp2pnoleader
 
@@ -137,12 +138,12 @@ groups:
 
       - alert: BarrelP2pPartitionUnowned
         # No node knows an owner: one that was started a moment ago, or is cut off, may know none of its own.
-        expr: min by (job) (barrel_p2p_shard_unowned) > 0
+        expr: min by (job, namespace) (barrel_p2p_shard_unowned) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Partitions of {{ $labels.job }} have no owner"
+          summary: "Partitions of {{ $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} have no owner"
           description: "For five minutes partitions have had no owner, {{ $value | humanize }} at present: their work is not done."
           runbook: docs/how-to/monitoring.md#barrelp2ppartitionunowned
 
@@ -171,12 +172,12 @@ groups:
           runbook: docs/how-to/monitoring.md#barrelp2prunoverrunning
 
       - alert: BarrelP2pRemindersOverdue
-        expr: min by (job) (barrel_p2p_reminder_reminders{state="overdue"}) > 0
+        expr: min by (job, namespace) (barrel_p2p_reminder_reminders{state="overdue"}) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "Reminders of {{ $labels.job }} are overdue"
+          summary: "Reminders of {{ $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} are overdue"
           description: "{{ $value | humanize }} reminders are more than a minute late."
           runbook: docs/how-to/monitoring.md#barrelp2premindersoverdue
 
@@ -193,14 +194,14 @@ groups:
       - alert: BarrelP2pJobUnattended
         # For a day only: a job that was removed from the code is known for a week.
         expr: >-
-          min by (job) (barrel_p2p_schedule_jobs{state="unattended"}) > 0
+          min by (job, namespace) (barrel_p2p_schedule_jobs{state="unattended"}) > 0
           unless
-          min by (job) (barrel_p2p_schedule_jobs{state="unattended"} offset 1d) > 0
+          min by (job, namespace) (barrel_p2p_schedule_jobs{state="unattended"} offset 1d) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "No node of {{ $labels.job }} has the code of some jobs"
+          summary: "No node of {{ $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} has the code of some jobs"
           description: "{{ $value | humanize }} jobs do not run, because no running node has them."
           runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
 

@@ -447,6 +447,8 @@ tests:
     input_series:
       - series: 'barrel_p2p_schedule_jobs{job="p2p",instance="a",state="unattended"}'
         values: "0x59 1x1600"
+      - series: 'barrel_p2p_schedule_jobs{job="p2p",namespace="staging",instance="b",state="unattended"}'
+        values: "0x59 1x1600"
     alert_rule_test:
       - eval_time: 50m
         alertname: BarrelP2pJobUnattended
@@ -457,6 +459,11 @@ tests:
           - exp_labels: { severity: warning, job: p2p }
             exp_annotations:
               summary: No node of p2p has the code of some jobs
+              description: "1 jobs do not run, because no running node has them."
+              runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
+          - exp_labels: { severity: warning, job: p2p, namespace: staging }
+            exp_annotations:
+              summary: No node of p2p in staging has the code of some jobs
               description: "1 jobs do not run, because no running node has them."
               runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
       - eval_time: 26h
@@ -545,3 +552,77 @@ tests:
       - eval_time: 20m
         alertname: BarrelP2pProblem
         exp_alerts: []
+
+  # In staging, only one of two nodes sees the fault. The node d has no namespace.
+  - name: clusters that share a job are judged by namespace
+    interval: 1m
+    input_series:
+      - { series: 'barrel_p2p_leader_elections{job="pods",namespace="production",instance="a",leader="nobody"}', values: 3x20 }
+      - { series: 'barrel_p2p_leader_elections{job="pods",namespace="staging",instance="b",leader="nobody"}', values: 3x20 }
+      - { series: 'barrel_p2p_leader_elections{job="pods",namespace="staging",instance="c",leader="nobody"}', values: 0x20 }
+      - { series: 'barrel_p2p_leader_elections{job="pods",instance="d",leader="nobody"}', values: 3x20 }
+      - { series: 'barrel_p2p_shard_unowned{job="pods",namespace="production",instance="a"}', values: 3x20 }
+      - { series: 'barrel_p2p_shard_unowned{job="pods",namespace="staging",instance="b"}', values: 3x20 }
+      - { series: 'barrel_p2p_shard_unowned{job="pods",namespace="staging",instance="c"}', values: 0x20 }
+      - { series: 'barrel_p2p_shard_unowned{job="pods",instance="d"}', values: 3x20 }
+      - { series: 'barrel_p2p_reminder_reminders{job="pods",namespace="production",instance="a",state="overdue"}', values: 3x20 }
+      - { series: 'barrel_p2p_reminder_reminders{job="pods",namespace="staging",instance="b",state="overdue"}', values: 3x20 }
+      - { series: 'barrel_p2p_reminder_reminders{job="pods",namespace="staging",instance="c",state="overdue"}', values: 0x20 }
+      - { series: 'barrel_p2p_reminder_reminders{job="pods",instance="d",state="overdue"}', values: 3x20 }
+      - { series: 'barrel_p2p_schedule_jobs{job="pods",namespace="production",instance="a",state="unattended"}', values: 3x20 }
+      - { series: 'barrel_p2p_schedule_jobs{job="pods",namespace="staging",instance="b",state="unattended"}', values: 3x20 }
+      - { series: 'barrel_p2p_schedule_jobs{job="pods",namespace="staging",instance="c",state="unattended"}', values: 0x20 }
+      - { series: 'barrel_p2p_schedule_jobs{job="pods",instance="d",state="unattended"}', values: 3x20 }
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: BarrelP2pNoLeader
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pods, namespace: production }
+            exp_annotations:
+              summary: No leader for an election of pods in production
+              description: "3 elections have had candidates and no leader for two minutes."
+              runbook: docs/how-to/monitoring.md#barrelp2pnoleader
+          - exp_labels: { severity: warning, job: pods }
+            exp_annotations:
+              summary: No leader for an election of pods
+              description: "3 elections have had candidates and no leader for two minutes."
+              runbook: docs/how-to/monitoring.md#barrelp2pnoleader
+      - eval_time: 15m
+        alertname: BarrelP2pPartitionUnowned
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pods, namespace: production }
+            exp_annotations:
+              summary: Partitions of pods in production have no owner
+              description: "For five minutes partitions have had no owner, 3 at present: their work is not done."
+              runbook: docs/how-to/monitoring.md#barrelp2ppartitionunowned
+          - exp_labels: { severity: warning, job: pods }
+            exp_annotations:
+              summary: Partitions of pods have no owner
+              description: "For five minutes partitions have had no owner, 3 at present: their work is not done."
+              runbook: docs/how-to/monitoring.md#barrelp2ppartitionunowned
+      - eval_time: 15m
+        alertname: BarrelP2pRemindersOverdue
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pods, namespace: production }
+            exp_annotations:
+              summary: Reminders of pods in production are overdue
+              description: "3 reminders are more than a minute late."
+              runbook: docs/how-to/monitoring.md#barrelp2premindersoverdue
+          - exp_labels: { severity: warning, job: pods }
+            exp_annotations:
+              summary: Reminders of pods are overdue
+              description: "3 reminders are more than a minute late."
+              runbook: docs/how-to/monitoring.md#barrelp2premindersoverdue
+      - eval_time: 15m
+        alertname: BarrelP2pJobUnattended
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pods, namespace: production }
+            exp_annotations:
+              summary: No node of pods in production has the code of some jobs
+              description: "3 jobs do not run, because no running node has them."
+              runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
+          - exp_labels: { severity: warning, job: pods }
+            exp_annotations:
+              summary: No node of pods has the code of some jobs
+              description: "3 jobs do not run, because no running node has them."
+              runbook: docs/how-to/monitoring.md#barrelp2pjobunattended

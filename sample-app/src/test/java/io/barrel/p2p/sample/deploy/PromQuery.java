@@ -20,8 +20,8 @@ record PromQuery(String text) {
     private static final Pattern MATCHER = Pattern.compile("(\\w+)\\s*(=~|!~|!=|=)\\s*\"([^\"]*)\"");
     private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on|without|ignoring)\\s*\\(([^)]*)\\)");
 
-    /** Given to each series by Prometheus. */
-    private static final Set<String> TARGET_LABELS = Set.of("job", "instance");
+    /** Given to each series by Prometheus, the namespace only on Kubernetes. */
+    private static final Set<String> TARGET_LABELS = Set.of("job", "instance", "namespace");
 
     /** The series of a metric that have these labels, with a regular expression for each value. */
     record Selector(String metric, Map<String, String> labels) {
@@ -60,7 +60,7 @@ record PromQuery(String text) {
                 .collect(Collectors.toSet());
     }
 
-    /** The labels by which anything is grouped or joined, but those every series has. */
+    /** The labels by which anything is grouped or joined, except those that Prometheus adds. */
     Set<String> grouping() {
         Set<String> labels = new HashSet<>();
         GROUPING.matcher(text)
