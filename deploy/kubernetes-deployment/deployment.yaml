@@ -40,13 +40,23 @@ spec:
         # No fsGroup: every user may write to an emptyDir, and a node refuses a private key that its group can read.
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: barrel-p2p
+      # The failure of one machine or zone should not take all pods. Topology spread constraints would replace the scheduler's
+      # default ones, and one for zones would stop all spreading on machines without a zone label.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: barrel-p2p
+            - weight: 50
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: barrel-p2p
       containers:
         - name: node
           image: barrel-p2p-sample

@@ -91,12 +91,6 @@ class KubernetesManifestsTests {
                                 .getTo()
                                 .get(0)
                                 .getPodSelector()
-                                .getMatchLabels(),
-                        manifests
-                                .pod()
-                                .getTopologySpreadConstraints()
-                                .get(0)
-                                .getLabelSelector()
                                 .getMatchLabels()))
                 .allSatisfy(selector -> assertThat(pods).isNotEmpty().containsAllEntriesOf(selector));
     }

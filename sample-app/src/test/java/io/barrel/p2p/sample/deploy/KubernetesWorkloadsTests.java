@@ -1,6 +1,7 @@
 package io.barrel.p2p.sample.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
@@ -17,6 +18,8 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the three sets of manifests do differently, and what they must not. */
 class KubernetesWorkloadsTests {
@@ -48,10 +51,29 @@ class KubernetesWorkloadsTests {
         assertThat(database.environment("10.0.0.7").get("BARREL_P2P_DATADIR")).startsWith("/tmp/");
     }
 
+    /** A constraint of the pod's own would replace the scheduler's defaults. */
+    @ParameterizedTest
+    @EnumSource
+    void podsAvoidEachOthersHostsAndThenZonesWithoutASpreadConstraint(Workload workload) {
+        KubernetesManifests manifests = new KubernetesManifests(workload);
+
+        assertThat(manifests.pod().getTopologySpreadConstraints()).isEmpty();
+        assertThat(manifests
+                        .pod()
+                        .getAffinity()
+                        .getPodAntiAffinity()
+                        .getPreferredDuringSchedulingIgnoredDuringExecution())
+                .extracting(
+                        term -> term.getPodAffinityTerm().getTopologyKey(),
+                        term -> term.getWeight(),
+                        term -> term.getPodAffinityTerm().getLabelSelector().getMatchLabels())
+                .containsExactly(
+                        tuple("kubernetes.io/hostname", 100, manifests.selector()),
+                        tuple("topology.kubernetes.io/zone", 50, manifests.selector()));
+    }
+
     @Test
-    void podsWithADatabaseAreSpreadAndEvictedLikeTheOthers() {
-        assertThat(database.pod().getTopologySpreadConstraints())
-                .isEqualTo(set.pod().getTopologySpreadConstraints());
+    void podsWithADatabaseAreEvictedLikeTheOthers() {
         assertThat(database.one(PodDisruptionBudget.class).getSpec())
                 .isEqualTo(set.one(PodDisruptionBudget.class).getSpec());
     }
