@@ -2,9 +2,11 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
@@ -56,6 +58,24 @@ public enum Dialect {
         // 42xxx is the standard's class for access and syntax; H2 reports missing rights as 90096.
         return failure.getCause() instanceof SQLException cause
                 && String.valueOf(cause.getSQLState()).matches("42...|90096");
+    }
+
+    /** Whether a statement lacks a privilege. MySQL says so of a missing table too, if the user could not read it. */
+    static boolean isForbidden(Throwable failure) {
+        // MySQL's state 42000 also covers syntax errors, so its codes for a schema, a table and a column decide.
+        return failure.getCause() instanceof SQLException cause
+                && (String.valueOf(cause.getSQLState()).matches("42501|90096")
+                        || ("42000".equals(cause.getSQLState())
+                                && Set.of(1044, 1142, 1143).contains(cause.getErrorCode())));
+    }
+
+    /** Whether a statement was ended by its query timeout, or by the server's limit on waiting for a lock. */
+    static boolean isTimeout(Throwable failure) {
+        // PostgreSQL's driver throws no SQLTimeoutException, and MySQL's lock timeout has no state of its own.
+        return failure.getCause() instanceof SQLException cause
+                && (cause instanceof SQLTimeoutException
+                        || String.valueOf(cause.getSQLState()).matches("57014|55P03")
+                        || cause.getErrorCode() == 1205);
     }
 
     /** Whether PostgreSQL warns that it has committed without waiting for its synchronous standby. */

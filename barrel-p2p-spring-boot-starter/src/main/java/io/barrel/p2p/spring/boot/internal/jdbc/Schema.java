@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 import org.springframework.util.StringUtils;
@@ -56,7 +58,11 @@ public final class Schema {
         // The name of an index takes no schema.
         String part = database.sql(script.substring(from, next < 0 ? script.length() : next))
                 .replace("index " + name, "index " + StringUtils.unqualify(name));
-        create(name, part, database::autoCommit);
+        try {
+            create(name, part, database::autoCommit);
+        } catch (BlockedTableException e) {
+            throw e.asInvalidConfiguration();
+        }
     }
 
     /**
@@ -65,9 +71,10 @@ public final class Schema {
      * @param commit runs statements and commits them
      */
     public static void create(String table, String script, Consumer<Work<?>> commit) {
-        if (exists(table, commit)) {
+        if (readFailure(table, "1", commit) == null) {
             return;
         }
+        // Drivers do not agree on how to report a missing table. Any other cause fails the creation too.
         try {
             commit.accept(jdbc -> jdbc.execute((Connection connection) -> {
                 ScriptUtils.executeSqlScript(
@@ -75,8 +82,16 @@ public final class Schema {
                 return true;
             }));
         } catch (DataAccessException e) {
+            if (String.valueOf(e.getMessage()).contains("create index")) {
+                throw e;
+            }
             // Another node may have created the table first, and then creates its indexes too.
-            if (String.valueOf(e.getMessage()).contains("create index") || !exists(table, commit)) {
+            DataAccessException failure = readFailure(table, "1", commit);
+            if (failure instanceof BlockedTableException) {
+                failure.addSuppressed(e);
+                throw failure;
+            }
+            if (failure != null) {
                 throw e;
             }
         }
@@ -86,42 +101,61 @@ public final class Schema {
      * Checks that a table has its columns, and can be read.
      *
      * @param part the property that turns off what uses the table
-     * @throws InvalidConfigurationException if it is missing
+     * @throws InvalidConfigurationException if it is missing, forbidden or locked
      */
     public void require(String table, String part) {
-        try {
-            database.autoCommit(probe(database.sql(table), Objects.requireNonNull(COLUMNS.get(table))));
-        } catch (BadSqlGrammarException e) {
-            String cause = String.valueOf(e.getMostSpecificCause().getMessage())
-                    .lines()
-                    .findFirst()
-                    .orElse("");
+        String name = database.sql(table);
+        DataAccessException failure =
+                readFailure(name, Objects.requireNonNull(COLUMNS.get(table)), database::autoCommit);
+        if (failure instanceof BlockedTableException blocked) {
+            throw blocked.asInvalidConfiguration();
+        }
+        if (failure instanceof BadSqlGrammarException) {
             throw new InvalidConfigurationException(
                     "jdbc.enabled",
                     true,
                     ("needs the table %s (%s). Add %s from the starter's jar to your migrations, or set"
                                     + " barrel.p2p.jdbc.initialize-schema=always, or barrel.p2p.%s=false")
-                            .formatted(
-                                    database.sql(table),
-                                    cause,
-                                    database.dialect().script(),
-                                    part),
-                    e);
+                            .formatted(name, reason(failure), database.dialect().script(), part),
+                    failure);
+        }
+        if (failure != null) {
+            throw failure;
         }
     }
 
-    private static boolean exists(String table, Consumer<Work<?>> commit) {
+    /** Why the columns cannot be read; null if they can. */
+    private static @Nullable DataAccessException readFailure(String table, String columns, Consumer<Work<?>> commit) {
         try {
-            commit.accept(probe(table, "1"));
-            return true;
+            commit.accept(jdbc -> jdbc.queryForList("select " + columns + " from " + table + " where 1 = 0"));
+            return null;
+        } catch (CannotGetJdbcConnectionException e) {
+            // A login can be refused or time out too, which says nothing about the table.
+            return e;
         } catch (DataAccessException e) {
-            // Drivers do not agree on how to report a missing table. Any other cause fails the creation too.
-            return false;
+            if (Dialect.isForbidden(e)) {
+                return new BlockedTableException(
+                        table,
+                        "Grant the database user the privileges to read and write it. MySQL and MariaDB also refuse a"
+                                + " table that does not exist in this way",
+                        e);
+            }
+            if (Dialect.isTimeout(e)) {
+                return new BlockedTableException(
+                        table,
+                        "Another session probably holds a lock on it, as a migration or a restore does. Start the"
+                                + " application again when that lock is released",
+                        e);
+            }
+            return e;
         }
     }
 
-    private static Work<?> probe(String table, String columns) {
-        return jdbc -> jdbc.queryForList("select " + columns + " from " + table + " where 1 = 0");
+    private static String reason(DataAccessException failure) {
+        return String.valueOf(failure.getMostSpecificCause().getMessage())
+                .lines()
+                .findFirst()
+                .orElse("");
     }
 
     /** The text of a script. */
@@ -130,6 +164,27 @@ public final class Schema {
             return script.getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A table is forbidden or locked, so creating it is no remedy. */
+    private static final class BlockedTableException extends DataAccessException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final String detail;
+
+        BlockedTableException(String table, String advice, DataAccessException cause) {
+            this("read the table %s (%s). %s".formatted(table, reason(cause), advice), cause);
+        }
+
+        private BlockedTableException(String detail, DataAccessException cause) {
+            super("Cannot " + detail, cause);
+            this.detail = detail;
+        }
+
+        InvalidConfigurationException asInvalidConfiguration() {
+            return new InvalidConfigurationException("jdbc.enabled", true, "cannot " + detail, this);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.error.InvalidConfigurationException;
@@ -12,6 +13,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.leader.LeaseRequest;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.spring.boot.jdbc.Login;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +50,7 @@ abstract class DatabaseContract {
 
     static final LeaseRequest LEASE = new LeaseRequest("job:invoices", Scope.NONE, "a", Duration.ofMinutes(10));
 
-    private final TestDatabase product;
+    final TestDatabase product;
     private final String setTimeZone;
 
     String url;
@@ -67,7 +70,7 @@ abstract class DatabaseContract {
         jdbc = new JdbcTemplate(dataSource);
     }
 
-    private static Database database(DataSource dataSource) {
+    static Database database(DataSource dataSource) {
         return new Database(dataSource, () -> null, "p2p_", () -> "shop");
     }
 
@@ -152,6 +155,28 @@ abstract class DatabaseContract {
                         "needs the table p2p_lease",
                         database.dialect().script(),
                         "barrel.p2p.jdbc.lease.enabled=false");
+    }
+
+    @Test
+    void forbiddenTableAdvisesAGrant() {
+        assumeTrue(product != TestDatabase.MARIADB, "The server runs without accounts");
+        TABLES.forEach(new Schema(database(dataSource))::create);
+        jdbc.execute("create table work (line integer)");
+        Login login = Login.create(url);
+        // MySQL refuses the login of a user without any privilege in the database.
+        login.grant("select", "work");
+        Schema schema = new Schema(database(new DriverManagerDataSource(login.url())));
+
+        TABLES.forEach(table -> assertStartAdvises(schema, table, "Grant the database user"));
+    }
+
+    /** Checks the failure of a start with and without {@code initialize-schema}. */
+    static void assertStartAdvises(Schema schema, String table, String advice) {
+        assertThat(List.<ThrowingCallable>of(() -> schema.require(table, "part"), () -> schema.create(table)))
+                .allSatisfy(start -> assertThatExceptionOfType(InvalidConfigurationException.class)
+                        .isThrownBy(start)
+                        .withMessageContainingAll("cannot read the table " + table, advice)
+                        .withMessageNotContaining("initialize-schema"));
     }
 
     @ParameterizedTest

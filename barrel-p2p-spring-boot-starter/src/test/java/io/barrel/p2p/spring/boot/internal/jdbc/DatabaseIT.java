@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.spring.boot.jdbc.TcpProxy;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The contract on the servers. */
@@ -38,6 +43,38 @@ class DatabaseIT {
 
                 proxy.forward();
                 assertThat(connection.call(one)).isOne();
+            }
+        }
+
+        @Test
+        void lockedTableIsNamedWithItsLock() throws SQLException {
+            String impatient = product == TestDatabase.POSTGRESQL
+                    ? "&options=-c%20lock_timeout=100"
+                    : "&sessionVariables=lock_wait_timeout=1";
+            Schema schema = new Schema(database(new DriverManagerDataSource(url + impatient)));
+
+            whileNodeTableIsLocked(() -> assertStartAdvises(schema, "p2p_node", "holds a lock"));
+        }
+
+        /** Without a limit in the server, it is the query timeout that ends the wait for a lock. */
+        @Test
+        void queryTimeoutAtALockedTableIsNamedWithTheLock() throws SQLException {
+            JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+            jdbc.setQueryTimeout(1);
+
+            whileNodeTableIsLocked(() -> assertThatExceptionOfType(DataAccessException.class)
+                    .isThrownBy(() -> Schema.create("p2p_node", "select 1 from absent", work -> work.run(jdbc)))
+                    .withMessageContainingAll("Cannot read the table p2p_node", "holds a lock"));
+        }
+
+        private void whileNodeTableIsLocked(Runnable check) throws SQLException {
+            DataSource dataSource = new DriverManagerDataSource(url);
+            new Schema(database(dataSource)).create("p2p_node");
+            try (Connection other = dataSource.getConnection();
+                    Statement statement = other.createStatement()) {
+                other.setAutoCommit(false);
+                statement.execute("lock table p2p_node" + (product == TestDatabase.POSTGRESQL ? "" : " write"));
+                check.run();
             }
         }
     }
