@@ -16,7 +16,7 @@ public enum MessagingFailure {
     TOO_LARGE,
     /** The node has no handler of that address. */
     NO_HANDLER,
-    /** The handler failed. */
+    /** The handler failed, or did not run because of {@link RemoteErrorException#PAYLOAD_REFUSED}. */
     REMOTE_ERROR,
     /** Backpressure: too many messages to that node are already queued on this one. */
     OVERLOADED,

@@ -6,7 +6,7 @@ import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 
-/** The message arrived, and its handler failed: a {@link MessagingFailure#REMOTE_ERROR}. */
+/** The message arrived, and its handler failed or its payload was refused: a {@link MessagingFailure#REMOTE_ERROR}. */
 public final class RemoteErrorException extends MessagingException {
 
     private static final long serialVersionUID = 1L;

@@ -16,7 +16,7 @@ public final class CurrentLeadership {
      * innermost. It may have been lost since the call: {@link Leadership#requireHeld} checks that.
      *
      * @throws IllegalStateException if this thread does not run such a method, for example because the method has
-     *     started the thread
+     *     started the thread, or because {@code barrel.p2p.enabled} is false
      */
     public static Leadership get() {
         Leadership current = CURRENT.get();
