@@ -70,6 +70,8 @@ final class TomcatProcess implements AutoCloseable {
                         "-XX:+UseSerialGC",
                         "-XX:SoftRefLRUPolicyMSPerMB=0",
                         "--enable-native-access=ALL-UNNAMED",
+                        // As the manual says. NettyLeakIT shows what happens without it.
+                        "-Dio.netty.jfr.enabled=false",
                         // As in catalina.sh: without them Tomcat cannot look for leaks, or its warnings are lost.
                         "-Djava.util.logging.manager=org.apache.juli.ClassLoaderLogManager",
                         "--add-opens=java.base/java.lang=ALL-UNNAMED",
