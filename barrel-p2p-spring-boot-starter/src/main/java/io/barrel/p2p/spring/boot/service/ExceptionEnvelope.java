@@ -18,8 +18,10 @@ import tools.jackson.core.JsonToken;
  * @param types names of its class and of its superclasses
  * @param message its message, if it has one
  * @param properties a complete JSON text for each, by name
+ * @param inheritedUnset whether it has {@link InheritedState} that the sender found unset; written only if true
  */
-record ExceptionEnvelope(List<String> types, @Nullable String message, Map<String, ByteBuffer> properties) {
+record ExceptionEnvelope(
+        List<String> types, @Nullable String message, Map<String, ByteBuffer> properties, boolean inheritedUnset) {
 
     /** The largest number of class names. */
     static final int MAX_TYPES = 16;
@@ -38,6 +40,9 @@ record ExceptionEnvelope(List<String> types, @Nullable String message, Map<Strin
             CallEnvelope.write(out, ",\"message\":");
             CallEnvelope.writeString(out, message);
         }
+        if (inheritedUnset) {
+            CallEnvelope.write(out, ",\"inheritedUnset\":true");
+        }
         CallEnvelope.write(out, ",\"properties\":{");
         separator = "";
         for (Map.Entry<String, ByteBuffer> property : properties.entrySet()) {
@@ -54,6 +59,7 @@ record ExceptionEnvelope(List<String> types, @Nullable String message, Map<Strin
     static ExceptionEnvelope read(byte[] bytes) throws PayloadException {
         List<String> types = new ArrayList<>();
         String message = null;
+        boolean inheritedUnset = false;
         Map<String, ByteBuffer> properties = new LinkedHashMap<>();
         try (JsonParser json = CallEnvelope.parser(bytes)) {
             boolean members = json.nextToken() == JsonToken.START_OBJECT;
@@ -65,6 +71,8 @@ record ExceptionEnvelope(List<String> types, @Nullable String message, Map<Strin
                     }
                 } else if (name.equals("message") && value == JsonToken.VALUE_STRING) {
                     message = json.getString();
+                } else if (name.equals("inheritedUnset") && value == JsonToken.VALUE_TRUE) {
+                    inheritedUnset = true;
                 } else if (name.equals("properties") && value == JsonToken.START_OBJECT) {
                     for (String field = json.nextName(); field != null; field = json.nextName()) {
                         json.nextToken();
@@ -77,6 +85,6 @@ record ExceptionEnvelope(List<String> types, @Nullable String message, Map<Strin
         } catch (JacksonException e) {
             throw new PayloadException("not an exception in JSON", e);
         }
-        return new ExceptionEnvelope(types, message, properties);
+        return new ExceptionEnvelope(types, message, properties, inheritedUnset);
     }
 }

@@ -21,7 +21,11 @@ final class MessageConstructors extends ClassValue<Optional<Constructor<?>>> {
     private static final String FACTORY = "sun.reflect.ReflectionFactory";
 
     private MessageConstructors() {}
-    /** The constructor takes the message. Empty if the class has fields, or without {@code jdk.unsupported}. */
+
+    /**
+     * The constructor takes the message. Empty if the application's classes have fields, or without
+     * {@code jdk.unsupported}. It does not restore {@link InheritedState}.
+     */
     static Optional<Constructor<?>> of(Class<?> exception) {
         return ALL.get(exception);
     }

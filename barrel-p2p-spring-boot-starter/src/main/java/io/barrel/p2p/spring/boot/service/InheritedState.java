@@ -1,0 +1,67 @@
+package io.barrel.p2p.spring.boot.service;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The fields that an exception inherits from a library, such as the SQL state of an {@code SQLException}. They are not
+ * sent, so {@link MessageConstructors} may create only an exception in which they are unset. Any thread.
+ */
+final class InheritedState {
+
+    private InheritedState() {}
+
+    /** Whether a class inherits such fields. Those of {@link Throwable} do not count. */
+    static boolean existsIn(Class<?> exception) {
+        return fields(exception).findAny().isPresent();
+    }
+
+    /** Whether an exception has such fields, and they are as in a copy that is created from its message. */
+    static boolean isUnsetIn(Throwable thrown) {
+        Class<?> type = thrown.getClass();
+        Constructor<?> constructor =
+                existsIn(type) ? MessageConstructors.of(type).orElse(null) : null;
+        try {
+            return constructor != null && values(thrown).equals(values(constructor.newInstance(thrown.getMessage())));
+        } catch (ReflectiveOperationException e) {
+            LoggerFactory.getLogger(P2pService.class).debug("The state of {} cannot be read", type.getName(), e);
+            return false;
+        }
+    }
+
+    private static Stream<Field> fields(Class<?> exception) {
+        return Stream.<Class<?>>iterate(exception, type -> type != Throwable.class, Class::getSuperclass)
+                .filter(ServiceContract::isLibraryType)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    /** The getters of its class stand in for a field that a module of the JDK hides. */
+    private static List<@Nullable Object> values(Object exception) throws ReflectiveOperationException {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (Field field : fields(exception.getClass()).toList()) {
+            if (field.trySetAccessible()) {
+                values.add(field.get(exception));
+            } else {
+                for (Method getter : getters(field.getDeclaringClass())) {
+                    values.add(getter.invoke(exception));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static List<Method> getters(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods())
+                .filter(method -> Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0)
+                .filter(method -> method.getName().matches("get.+|is.+|toString"))
+                .toList();
+    }
+}

@@ -1,0 +1,121 @@
+package io.barrel.p2p.spring.boot.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.client.ErrorPayloadException;
+import io.barrel.p2p.messaging.RemoteErrorException;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.wire.NodeId;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.util.HashSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.AuthenticationException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Declared exceptions that have no fitting constructor, and whose only fields are those of a library. */
+@SuppressWarnings("serial")
+class InheritedStateTests {
+
+    private final DeclaredExceptions exceptions = new DeclaredExceptions(
+            ServiceMethod.of("a client", Ledger.class, Ledger.class.getMethods()[0]),
+            new JacksonPayloadConverter(JsonMapper.shared(), new StaticListableBeanFactory()),
+            new HashSet<>());
+
+    interface Ledger {
+
+        void book() throws RetryException, RejectedException, CutOffException, BarredException;
+    }
+
+    static class RetryException extends SQLTransientException {
+
+        RetryException(String message) {
+            super(message, "40P01", 17);
+        }
+    }
+
+    static class RowInUseException extends RetryException {
+
+        RowInUseException(long row) {
+            super("row " + row + " is in use");
+        }
+    }
+
+    static class RejectedException extends SQLException {
+
+        RejectedException(int code) {
+            super("rejected", null, code);
+        }
+    }
+
+    static class CutOffException extends InterruptedIOException {
+
+        CutOffException(int bytes) {
+            super("cut off");
+            bytesTransferred = bytes;
+        }
+    }
+
+    static class BarredException extends AuthenticationException {
+
+        BarredException(long user) {
+            super("user " + user + " is barred");
+        }
+    }
+
+    private Throwable receive(ByteBuffer payload) {
+        return exceptions.read(new RemoteErrorException(NodeId.of("a@b"), "ledger", "it failed", "error", payload));
+    }
+
+    private Throwable send(Throwable thrown) {
+        return receive(((ErrorPayloadException) exceptions.toRemoteFailure(thrown)).payload());
+    }
+
+    @Test
+    void exceptionArrivesAsTheSuperclassThatRestoresItsState() {
+        assertThat(send(new RowInUseException(7)))
+                .isExactlyInstanceOf(RetryException.class)
+                .hasMessage("row 7 is in use")
+                .extracting("SQLState", "errorCode")
+                .containsExactly("40P01", 17);
+    }
+
+    static Stream<Throwable> withState() {
+        RejectedException chained = new RejectedException(0);
+        chained.setNextException(new SQLException("next"));
+        BarredException barred = new BarredException(7);
+        barred.setAuthenticationRequest(new TestingAuthenticationToken("ann", "secret"));
+        return Stream.of(new RejectedException(5), chained, new CutOffException(512), barred);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withState")
+    void exceptionDoesNotArriveWithoutItsState(Throwable thrown) {
+        assertThat(send(thrown)).isInstanceOf(RemoteErrorException.class);
+    }
+
+    static Stream<Throwable> withoutState() {
+        return Stream.of(new RejectedException(0), new CutOffException(0), new BarredException(7));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withoutState")
+    void exceptionWhoseInheritedFieldsAreUnsetArrivesAsItself(Throwable thrown) {
+        assertThat(send(thrown)).hasSameClassAs(thrown).hasMessage(thrown.getMessage());
+    }
+
+    @Test
+    void exceptionFromAnOlderReleaseMayHaveHadState() {
+        String payload = "{\"types\":[\"%s\"],\"message\":\"rejected\"}".formatted(RejectedException.class.getName());
+
+        assertThat(receive(UTF_8.encode(payload))).isInstanceOf(RemoteErrorException.class);
+    }
+}
