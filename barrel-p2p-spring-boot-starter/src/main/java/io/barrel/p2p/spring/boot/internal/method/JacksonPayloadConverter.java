@@ -87,7 +87,9 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private boolean hasTypeInfo(Class<?> type) {
-        return mapper._deserializationContext().findTypeDeserializer(mapper.constructType(type)) != null;
+        return JacksonContexts.reading(mapper)
+                .map(context -> context.findTypeDeserializer(mapper.constructType(type)))
+                .isPresent();
     }
 
     /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */

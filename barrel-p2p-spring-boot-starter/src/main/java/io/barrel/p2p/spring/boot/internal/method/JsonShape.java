@@ -119,7 +119,8 @@ final class JsonShape {
                 .filter(Objects::nonNull)
                 .forEach(nested::add);
         try {
-            ValueSerializer<?> serializer = mapper._serializationContext().findValueSerializer(type);
+            ValueSerializer<?> serializer =
+                    JacksonContexts.writing(mapper).orElseThrow().findValueSerializer(type);
             Map<String, BeanProperty> written = properties(serializer);
             opaque = ClassUtil.isJDKClass(raw)
                     || !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer);
@@ -145,7 +146,7 @@ final class JsonShape {
     }
 
     private void inspectFields(JavaType type, JsonMapper allFields, Set<String> written, Predicate<String> settable) {
-        var context = allFields._serializationContext();
+        var context = JacksonContexts.writing(allFields).orElseThrow();
         var description = context.introspectBeanDescription(type);
         var ignored = context.getConfig().getDefaultPropertyIgnorals(raw, description.getClassInfo());
         Map<String, BeanProperty> state = properties(context.findValueSerializer(type));
@@ -172,7 +173,7 @@ final class JsonShape {
     private Predicate<String> inspectReading(JavaType type, JsonMapper mapper, boolean hasProperties) {
         Map<String, BeanProperty> read = new LinkedHashMap<>();
         try {
-            var context = mapper._deserializationContext();
+            var context = JacksonContexts.reading(mapper).orElseThrow();
             ValueDeserializer<?> deserializer = context.findContextualValueDeserializer(type, null);
             if (deserializer instanceof BeanDeserializerBase bean) {
                 bean.properties().forEachRemaining(property -> read.put(property.getName(), property));

@@ -41,7 +41,9 @@ final class OrderedSets extends SimpleAbstractTypeResolver {
     private boolean hasDefaultClass(JavaType set) {
         try {
             return original.deserializationConfig().mapAbstractType(set).hasRawClass(Set.class)
-                    && original._deserializationContext().findNonContextualValueDeserializer(set)
+                    && JacksonContexts.reading(original)
+                                    .map(context -> context.findNonContextualValueDeserializer(set))
+                                    .orElse(null)
                             instanceof ContainerDeserializerBase<?> standard
                     && standard.getValueType().hasRawClass(HashSet.class);
         } catch (DatabindException e) {

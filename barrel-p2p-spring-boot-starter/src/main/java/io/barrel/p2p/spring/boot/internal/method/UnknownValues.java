@@ -139,7 +139,7 @@ final class UnknownValues {
         @Override
         public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
             BeanProperty leavingOut = mayHoldUnknown(context, property) ? withoutNulls(property) : property;
-            return context.handleSecondaryContextualization(_delegatee, leavingOut, type);
+            return context.handleSecondaryContextualization(getDelegatee(), leavingOut, type);
         }
 
         private boolean mayHoldUnknown(DeserializationContext context, @Nullable BeanProperty property) {
