@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * changed, or if they contain a set. Any thread but the loop.
  *
  * <p>The forms of one key have equal <em>identities</em>. That is the deserialized key, or, if its class has no usable
- * {@code equals}, the bytes that this program writes for it.
+ * {@code equals}, the bytes that this program writes for it, with its sets in {@linkplain CanonicalFormat one order}.
  */
 final class MapKeys<K> {
 
@@ -49,7 +49,7 @@ final class MapKeys<K> {
 
     /**
      * A key that changes when it is read back, such as a date that loses its zone, gets no identity: distinct keys
-     * could have the same one, and would replace each other.
+     * could have the same one, and would replace each other. A change of order does not count.
      */
     private SerializedKey identified(K key, ByteString form) {
         if (serializer.isVerbatim()) {
@@ -60,20 +60,38 @@ final class MapKeys<K> {
             if (isSame(read, key)) {
                 return new SerializedKey(form, read);
             }
+            boolean unchanged = !hasEquals(read, form) && hasSameContent(form, serializer.write(read));
+            return new SerializedKey(form, unchanged ? canonical(read, form) : null);
         } catch (Exception unreadable) {
             return new SerializedKey(form, null);
         }
-        return new SerializedKey(form, form.equals(identity(form)) ? form : null);
     }
 
     private Object identity(ByteString form) {
         try {
             K read = serializer.read(form);
-            return isSame(read, serializer.read(form)) ? read : serializer.write(read);
+            return hasEquals(read, form) ? read : canonical(read, form);
         } catch (Exception unreadable) {
             // Logged where the key is listed.
             return form;
         }
+    }
+
+    private boolean hasEquals(K read, ByteString form) throws Exception {
+        return isSame(read, serializer.read(form));
+    }
+
+    private ByteString canonical(K read, ByteString form) throws Exception {
+        return serializer.format() instanceof CanonicalFormat<K> format
+                ? ByteString.copyFrom(
+                        format.canonical(form.asReadOnlyByteBuffer()).duplicate())
+                : serializer.write(read);
+    }
+
+    private boolean hasSameContent(ByteString one, ByteString other) {
+        return one.equals(other)
+                || (serializer.format() instanceof CanonicalFormat<K> format
+                        && format.differOnlyInOrder(one.asReadOnlyByteBuffer(), other.asReadOnlyByteBuffer()));
     }
 
     private static boolean isSame(Object one, Object other) {

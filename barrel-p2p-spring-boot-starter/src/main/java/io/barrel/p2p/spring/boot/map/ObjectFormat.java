@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
+import io.barrel.p2p.internal.client.map.CanonicalFormat;
 import io.barrel.p2p.internal.client.map.VerifyingFormat;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.method.PayloadCheck;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Objects of one type, serialized as in messages. Any thread. */
-final class ObjectFormat<T> implements VerifyingFormat<T> {
+final class ObjectFormat<T> implements VerifyingFormat<T>, CanonicalFormat<T> {
 
     /** How text is written if the type allows other objects too. */
     enum Text {
@@ -27,6 +28,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
     }
 
     private final PayloadWriter writer;
+    private final PayloadConverter converter;
     private final TypedPayloads payloads;
     private final Type type;
     private final Text text;
@@ -34,6 +36,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
 
     ObjectFormat(PayloadWriter writer, PayloadConverter converter, Type type, Text text) {
         this.writer = writer;
+        this.converter = converter;
         this.payloads = new TypedPayloads(writer, converter, "the entry");
         this.type = type;
         this.text = text;
@@ -90,6 +93,17 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
             throw new PayloadException("null is not a " + type.getTypeName(), null);
         }
         return object;
+    }
+
+    @Override
+    public ByteBuffer canonical(ByteBuffer bytes) throws PayloadException {
+        return payloads.unchecked(
+                converter instanceof JacksonPayloadConverter json ? json.convertSorted(bytes, type) : read(bytes));
+    }
+
+    @Override
+    public boolean differOnlyInOrder(ByteBuffer one, ByteBuffer other) {
+        return converter instanceof JacksonPayloadConverter && UnorderedJson.isSame(one, other);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -13,26 +14,39 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
+import io.barrel.testsupport.Seeds;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.util.Throwables;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.ParameterizedTypeReference;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** What {@code put} accepts, {@code get} returns. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -41,6 +55,13 @@ class P2pMapsTests {
     private static final String SECRET = "hunter2";
     private static final List<String> TEXTS =
             List.of("dark", "12345", "1.10", "1.1", "true", "null", "{\"a\":1}", "[x", "\"q\"", "a\\b\n", " ");
+
+    /** How these releases read the sets of a key. */
+    private static final JsonMapper RELEASE_6 = JsonMapper.shared();
+
+    private static final JsonMapper RELEASE_7 = JsonMapper.builder()
+            .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+            .build();
 
     @AutoClose
     private static NodeApplication node;
@@ -270,6 +291,103 @@ class P2pMapsTests {
 
         assertThat(before.snapshot()).isEqualTo(Map.of(new Seat(1), "cy"));
         assertThat(after.snapshot().values()).containsExactlyInAnyOrder("ann", "bob", "cy");
+    }
+
+    public static class Team {
+        public Set<String> names = Set.of();
+        public Object rate = 1;
+
+        static Team of(String... names) {
+            Team team = new Team();
+            team.names = new LinkedHashSet<>(List.of(names));
+            return team;
+        }
+    }
+
+    @Test
+    void keyWithoutEqualsIsOneKeyInEachOrderOfItsSetAndIsStoredAsWritten() {
+        ReplicatedMap<Team, String> teams = maps.map("teams", Team.class, String.class);
+        List<String> heard = new CopyOnWriteArrayList<>();
+        teams.listen(Team.of("cy", "ann", "bob"), (team, value) -> heard.add(value));
+        done(teams.put(Team.of("ann", "bob", "cy"), "first"));
+        done(teams.put(Team.of("bob", "cy", "ann"), "second"));
+
+        assertThat(teams.get(Team.of("ann", "bob", "cy"))).contains("second");
+        assertThat(raw("teams").snapshot()).containsOnlyKeys("{\"names\":[\"bob\",\"cy\",\"ann\"],\"rate\":1}");
+        assertThat(teams.snapshot().keySet())
+                .singleElement()
+                .satisfies(team -> assertThat(team.names).containsExactly("bob", "cy", "ann"));
+        await().atMost(AWAIT_TIMEOUT).until(() -> heard.contains("second"));
+    }
+
+    @Test
+    void keysWithoutEqualsThatLoseMoreThanTheirOrderStayDistinct() {
+        ReplicatedMap<Team, String> teams = maps.map("rates", Team.class, String.class);
+        Team one = Team.of("bob", "ann");
+        one.rate = new BigDecimal("1.10");
+        Team other = Team.of("ann", "bob");
+        other.rate = new BigDecimal("1.100");
+        done(teams.put(one, "one"));
+        done(teams.put(other, "other"));
+
+        assertThat(teams.get(one)).contains("one");
+        assertThat(teams.get(other)).contains("other");
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, Seeds.count(25));
+    }
+
+    /** Raw writes stand for earlier releases, which leave the other forms of a key, and for other classes of keys. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @Tag("seeds")
+    void latestWriteOfAKeyIsFoundInEachFormAndWhereverAnEarlierReleaseFoundOne(long seed) {
+        Random random = new Random(seed);
+        long shape = random.nextLong();
+        long[] contents = random.longs(3).toArray();
+        ReplicatedMap<GeneratedKey, String> map = maps.map("generated-" + seed, GeneratedKey.class, String.class);
+        ReplicatedMap<String, String> raw = raw(map.name());
+        Map<Object, String> latest = new HashMap<>();
+
+        for (int step = 0; step < 8; step++) {
+            GeneratedKey key = GeneratedKey.of(shape, contents[random.nextInt(contents.length)], random);
+            String form = JsonMapper.shared().writeValueAsString(key);
+            String value = "value " + step;
+            latest.put(key.content(), value);
+            switch (random.nextInt(6)) {
+                case 0, 1 -> done(map.put(key, value));
+                case 2, 3 -> done(raw.put(form, value));
+                case 4 -> done(raw.put("{\"dropped\":null," + form.substring(1), value));
+                default -> {
+                    done(map.remove(key));
+                    latest.remove(key.content());
+                }
+            }
+
+            for (long content : contents) {
+                GeneratedKey asked = GeneratedKey.of(shape, content, random);
+                String json = JsonMapper.shared().writeValueAsString(asked);
+                Set<String> stored = raw.snapshot().keySet();
+                if (isFound(json, stored, RELEASE_6) || isFound(json, stored, RELEASE_7)) {
+                    assertThat(map.get(asked)).as("%s among %s", json, stored).isPresent();
+                }
+                assertThat(map.get(asked).orElse(null))
+                        .as("%s among %s", json, stored)
+                        .isEqualTo(latest.get(asked.content()));
+            }
+            assertThat(map.size()).isEqualTo(latest.size());
+            assertThat(map.snapshot().values()).containsExactlyInAnyOrderElementsOf(latest.values());
+        }
+    }
+
+    /** A release found a key by its bytes, or by the bytes that it wrote for a stored key after reading that. */
+    private static boolean isFound(String asked, Set<String> stored, JsonMapper release) {
+        UnaryOperator<String> rewritten =
+                form -> release.writeValueAsString(release.readValue(form, GeneratedKey.class));
+        return stored.contains(asked)
+                || (rewritten.apply(asked).equals(asked)
+                        && stored.stream().map(rewritten).anyMatch(asked::equals));
     }
 
     @Test

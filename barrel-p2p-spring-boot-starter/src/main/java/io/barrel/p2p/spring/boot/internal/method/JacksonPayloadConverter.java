@@ -33,6 +33,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     private final SingletonSupplier<JsonMapper> lenientMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, JsonPayloadReader> sortingReaders = new ConcurrentHashMap<>();
     private final Map<Type, List<Type>> wildcards = new ConcurrentHashMap<>();
     private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
     private final PayloadCheck check;
@@ -101,6 +102,16 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     @Nullable
     Object convertStrictly(ByteBuffer payload, Type type) {
         return readers.computeIfAbsent(type, this::reader).readStrictly(payload);
+    }
+
+    /** As {@link #convert}, but the elements of each set are sorted. For the keys of maps, which have no wildcards. */
+    public @Nullable Object convertSorted(ByteBuffer payload, Type type) {
+        return sortingReaders.computeIfAbsent(type, this::sortingReader).read(payload);
+    }
+
+    private JsonPayloadReader sortingReader(Type type) {
+        JsonMapper sorting = SortedSets.readBy(mapper);
+        return new JsonPayloadReader(sorting, () -> UnknownValues.leftOutBy(sorting), mapper.constructType(type));
     }
 
     private JsonPayloadReader reader(Type type) {

@@ -1,0 +1,97 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.CollectionType;
+
+/**
+ * Reads a set in an order that depends only on its elements. A {@link HashSet} does not do that for elements whose
+ * hashes collide, or that have no {@code hashCode}. Any thread.
+ */
+@SuppressWarnings("serial") // never serialized
+final class SortedSets extends ValueDeserializerModifier {
+
+    /** The hash decides only if the JSON does not, as when an element is written by the serializer of its field. */
+    private static final Comparator<Element> ORDER =
+            Comparator.comparing(Element::json).thenComparingInt(Element::hash);
+
+    private final JsonMapper original;
+
+    private record Element(@Nullable Object value, String json, int hash) {}
+
+    private SortedSets(JsonMapper original) {
+        this.original = original;
+    }
+
+    /** A copy of the mapper. It sorts what the mapper reads as a {@link HashSet}, and no other collection. */
+    static JsonMapper readBy(JsonMapper mapper) {
+        SimpleModule module =
+                new SimpleModule("barrel-p2p-sorted-sets").setDeserializerModifier(new SortedSets(mapper));
+        return mapper.rebuild().addModule(module).build();
+    }
+
+    @Override
+    public ValueDeserializer<?> modifyCollectionDeserializer(
+            DeserializationConfig config,
+            CollectionType type,
+            BeanDescription.Supplier description,
+            ValueDeserializer<?> deserializer) {
+        return type.hasRawClass(HashSet.class) ? new Sorting(deserializer) : deserializer;
+    }
+
+    private Element element(@Nullable Object value) {
+        if (value == null) {
+            return new Element(null, "", 0);
+        }
+        int hash = value.hashCode() == System.identityHashCode(value) ? 0 : value.hashCode();
+        String type = value.getClass().getName();
+        try {
+            return new Element(value, type + original.writeValueAsString(value), hash);
+        } catch (JacksonException e) {
+            PayloadCheck.logger.debug("A {} is sorted by its hash", type, ConversionFailures.redact(e));
+            return new Element(value, type, hash);
+        }
+    }
+
+    private final class Sorting extends DelegatingDeserializer {
+
+        Sorting(ValueDeserializer<?> deserializer) {
+            super(deserializer);
+        }
+
+        @Override
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> deserializer) {
+            return new Sorting(deserializer);
+        }
+
+        @Override
+        public Object deserialize(JsonParser json, DeserializationContext context) {
+            if (!json.isExpectedStartArrayToken()) {
+                return super.deserialize(json, context);
+            }
+            // Sorted in place, because Jackson adds the targets of forward references later.
+            Set<@Nullable Object> set = new LinkedHashSet<>();
+            Object read = super.deserialize(json, context, set);
+            List<Element> sorted =
+                    set.stream().map(SortedSets.this::element).sorted(ORDER).toList();
+            set.clear();
+            sorted.forEach(element -> set.add(element.value()));
+            return read;
+        }
+    }
+}
