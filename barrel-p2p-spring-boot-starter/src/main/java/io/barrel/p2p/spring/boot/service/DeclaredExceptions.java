@@ -108,8 +108,7 @@ final class DeclaredExceptions {
         for (ExceptionProperty property : ExceptionProperty.of(failure.getClass())) {
             properties.putIfAbsent(property.name(), values.write(property.of(failure), property.type()));
         }
-        return new ExceptionEnvelope(types, failure.getMessage(), properties, InheritedState.isUnsetIn(failure))
-                .write();
+        return new ExceptionEnvelope(types, failure.getMessage(), properties, InheritedState.isSetIn(failure)).write();
     }
 
     /** The exception for the caller: the service's, if it is declared here and can be created, else the given one. */

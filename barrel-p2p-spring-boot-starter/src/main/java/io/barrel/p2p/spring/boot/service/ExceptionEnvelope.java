@@ -18,10 +18,10 @@ import tools.jackson.core.JsonToken;
  * @param types names of its class and of its superclasses
  * @param message its message, if it has one
  * @param properties a complete JSON text for each, by name
- * @param inheritedUnset whether it has {@link InheritedState} that the sender found unset; written only if true
+ * @param inheritedState whether it has {@link InheritedState}; written only if true, and never by release 7
  */
 record ExceptionEnvelope(
-        List<String> types, @Nullable String message, Map<String, ByteBuffer> properties, boolean inheritedUnset) {
+        List<String> types, @Nullable String message, Map<String, ByteBuffer> properties, boolean inheritedState) {
 
     /** The largest number of class names. */
     static final int MAX_TYPES = 16;
@@ -40,8 +40,8 @@ record ExceptionEnvelope(
             CallEnvelope.write(out, ",\"message\":");
             CallEnvelope.writeString(out, message);
         }
-        if (inheritedUnset) {
-            CallEnvelope.write(out, ",\"inheritedUnset\":true");
+        if (inheritedState) {
+            CallEnvelope.write(out, ",\"inheritedState\":true");
         }
         CallEnvelope.write(out, ",\"properties\":{");
         separator = "";
@@ -59,7 +59,7 @@ record ExceptionEnvelope(
     static ExceptionEnvelope read(byte[] bytes) throws PayloadException {
         List<String> types = new ArrayList<>();
         String message = null;
-        boolean inheritedUnset = false;
+        boolean inheritedState = false;
         Map<String, ByteBuffer> properties = new LinkedHashMap<>();
         try (JsonParser json = CallEnvelope.parser(bytes)) {
             boolean members = json.nextToken() == JsonToken.START_OBJECT;
@@ -71,8 +71,8 @@ record ExceptionEnvelope(
                     }
                 } else if (name.equals("message") && value == JsonToken.VALUE_STRING) {
                     message = json.getString();
-                } else if (name.equals("inheritedUnset") && value == JsonToken.VALUE_TRUE) {
-                    inheritedUnset = true;
+                } else if (name.equals("inheritedState") && value == JsonToken.VALUE_TRUE) {
+                    inheritedState = true;
                 } else if (name.equals("properties") && value == JsonToken.START_OBJECT) {
                     for (String field = json.nextName(); field != null; field = json.nextName()) {
                         json.nextToken();
@@ -85,6 +85,6 @@ record ExceptionEnvelope(
         } catch (JacksonException e) {
             throw new PayloadException("not an exception in JSON", e);
         }
-        return new ExceptionEnvelope(types, message, properties, inheritedUnset);
+        return new ExceptionEnvelope(types, message, properties, inheritedState);
     }
 }

@@ -66,7 +66,7 @@ final class ExceptionFactory {
                 .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
                 .findFirst()
                 .or(() -> MessageConstructors.of(type)
-                        .filter(creator -> envelope.inheritedUnset() || !InheritedState.existsIn(type))
+                        .filter(creator -> !envelope.inheritedState())
                         .map(creator -> new Candidate(creator, Collections.singletonList(envelope.message()), 1, true))
                         .map(candidate -> create(candidate, envelope, cause)))
                 .orElse(null);

@@ -18,26 +18,34 @@ final class InheritedState {
 
     private InheritedState() {}
 
-    /** Whether a class inherits such fields. Those of {@link Throwable} do not count. */
-    static boolean existsIn(Class<?> exception) {
-        return fields(exception).findAny().isPresent();
-    }
-
-    /** Whether an exception has such fields, and they are as in a copy that is created from its message. */
-    static boolean isUnsetIn(Throwable thrown) {
+    /**
+     * Whether such fields of an exception differ from those of a copy that is created from its message. The fields of
+     * {@link Throwable} do not count.
+     */
+    static boolean isSetIn(Throwable thrown) {
         Class<?> type = thrown.getClass();
-        Constructor<?> constructor =
-                existsIn(type) ? MessageConstructors.of(type).orElse(null) : null;
+        if (fields(type).findAny().isEmpty()) {
+            return false;
+        }
+        // The caller may know only a superclass.
+        Constructor<?> constructor = lineage(type)
+                .flatMap(superclass -> MessageConstructors.of(superclass).stream())
+                .findFirst()
+                .orElse(null);
         try {
-            return constructor != null && values(thrown).equals(values(constructor.newInstance(thrown.getMessage())));
+            return constructor == null || !values(thrown).equals(values(constructor.newInstance(thrown.getMessage())));
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(P2pService.class).debug("The state of {} cannot be read", type.getName(), e);
-            return false;
+            return true;
         }
     }
 
+    private static Stream<Class<?>> lineage(Class<?> exception) {
+        return Stream.iterate(exception, type -> type != Throwable.class, Class::getSuperclass);
+    }
+
     private static Stream<Field> fields(Class<?> exception) {
-        return Stream.<Class<?>>iterate(exception, type -> type != Throwable.class, Class::getSuperclass)
+        return lineage(exception)
                 .filter(ServiceContract::isLibraryType)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));

@@ -71,6 +71,15 @@ class InheritedStateTests {
         }
     }
 
+    static class BarredForGoodException extends BarredException {
+
+        final Thread unsent = Thread.currentThread();
+
+        BarredForGoodException(long user) {
+            super(user);
+        }
+    }
+
     private Throwable receive(ByteBuffer payload) {
         return exceptions.read(new RemoteErrorException(NodeId.of("a@b"), "ledger", "it failed", "error", payload));
     }
@@ -113,9 +122,14 @@ class InheritedStateTests {
     }
 
     @Test
-    void exceptionFromAnOlderReleaseMayHaveHadState() {
-        String payload = "{\"types\":[\"%s\"],\"message\":\"rejected\"}".formatted(RejectedException.class.getName());
+    void subclassThatCannotBeRebuiltArrivesAsItsDeclaredSuperclass() {
+        assertThat(send(new BarredForGoodException(7))).isExactlyInstanceOf(BarredException.class);
+    }
 
-        assertThat(receive(UTF_8.encode(payload))).isInstanceOf(RemoteErrorException.class);
+    @Test
+    void exceptionFromTheLastReleaseArrivesAsItDidThere() {
+        String payload = "{\"types\":[\"%s\"],\"message\":\"rejected\"}".formatted(BarredException.class.getName());
+
+        assertThat(receive(UTF_8.encode(payload))).isInstanceOf(BarredException.class);
     }
 }
