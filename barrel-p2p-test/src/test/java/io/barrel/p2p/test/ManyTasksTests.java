@@ -6,7 +6,6 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.schedule.Schedules;
 import io.barrel.testsupport.Seeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +18,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** So many jobs and topics that each change of the members takes several batches of reviews. */
@@ -68,24 +66,6 @@ class ManyTasksTests {
                     .hasSize(JOBS)
                     .allSatisfy((job, times) ->
                             assertThat(times).containsExactlyElementsOf(ticksBetween(times.get(0), end)));
-        }
-    }
-
-    /** A real node that is busy with such a burst may not have read the claim of a rival yet. */
-    @ParameterizedTest(name = "{0} jobs at a time for {1} ms")
-    @CsvSource({"1, 3000, 1000", "20, 15000, 1000", "60, 3000, 3500", "60, 15000, 11000"})
-    void newJobGetsItsSeatAfterABurstOfDeclarations(int atATime, int burstMillis, int seatMillis) {
-        try (InMemoryCluster cluster = TestCluster.builder(2).seed(7).inMemory()) {
-            cluster.advance(Duration.ofSeconds(30));
-            Schedules schedules = cluster.node(0).p2p().schedules();
-            int millis = 0;
-            for (; schedules.jobs().isEmpty() && millis < 20_000; millis += 500) {
-                for (int i = 0; i < atATime && millis < burstMillis; i++) {
-                    schedules.schedule(millis + "-" + i, Recurrence.every(PERIOD), tick -> {});
-                }
-                cluster.advance(Duration.ofMillis(500));
-            }
-            assertThat(millis).isBetween(seatMillis, seatMillis + 500);
         }
     }
 

@@ -41,6 +41,10 @@ final class SimInbox {
         processingMillis = millis;
     }
 
+    int processingMillis() {
+        return processingMillis;
+    }
+
     boolean isFree(long now) {
         return !paused && waiting.isEmpty() && busyUntil <= now;
     }

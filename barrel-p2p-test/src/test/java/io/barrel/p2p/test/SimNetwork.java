@@ -433,6 +433,7 @@ final class SimNetwork {
             handling(node);
             digest.add(now, node.index(), input);
             machine.handle(input, now(node));
+            machine.onHandled(now(node) + node.inbox().processingMillis());
             observer.accept(node);
         }
     }

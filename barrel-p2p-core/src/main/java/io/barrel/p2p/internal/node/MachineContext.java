@@ -7,6 +7,7 @@ final class MachineContext {
     final NodePorts ports;
     final NodeEffects effects;
     final StepQueue steps = new StepQueue();
+    final LoopLoad load = new LoopLoad();
     final JoinMachine join;
 
     /** The time of the current input, in milliseconds of a clock that never goes back. */

@@ -212,6 +212,11 @@ public final class NodeMachine {
         steps.drain(failure);
     }
 
+    /** The last event took until that time. A driver in virtual time need not report this. */
+    public void onHandled(long when) {
+        context.load.onWork(context.now, when);
+    }
+
     private boolean isDegraded() {
         return clock().pauses().health().isDegraded() || states.isStarting();
     }

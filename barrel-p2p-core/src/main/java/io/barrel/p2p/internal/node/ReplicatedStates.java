@@ -129,7 +129,8 @@ final class ReplicatedStates {
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
                     context.join::defersWork,
                     this::isStarting,
-                    clock.pauses());
+                    clock.pauses(),
+                    context.load::busyUntil);
             StatePorts statePorts = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);

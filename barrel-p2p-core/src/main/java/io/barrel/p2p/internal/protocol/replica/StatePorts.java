@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     is no member may be doing it
  * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
+ * @param busyUntil the monotonic time until which the loop counts as busy, unless it gets more work
  */
 public record StatePorts(
         NodeId self,
@@ -41,4 +42,5 @@ public record StatePorts(
         boolean alwaysLeased,
         BooleanSupplier defersWork,
         BooleanSupplier isStarting,
-        PauseDetector pauses) {}
+        PauseDetector pauses,
+        LongSupplier busyUntil) {}

@@ -74,6 +74,7 @@ final class InputQueue {
     private void handle(ProtocolInput input, ProtocolInput origin) {
         try {
             machine.handle(input, loop.now());
+            machine.onHandled(loop.now());
         } catch (RuntimeException e) {
             log.atError()
                     .setCause(e)

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.state.claim;
 
 /**
- * Detects that nodes are entering many groups at once. Their loops then read claims later than others write them, so
+ * Detects that nodes are entering many groups at once. A busy loop then reads claims later than others write them, so
  * a rival claim can take longer than {@link Participation#SETTLE_MILLIS} to be seen. On the loop.
  */
 final class ClaimBursts {

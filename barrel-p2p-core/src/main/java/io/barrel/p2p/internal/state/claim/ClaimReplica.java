@@ -368,7 +368,7 @@ public final class ClaimReplica extends OwnedState {
             if (participation != null) {
                 long readUntil = ports().pauses().health().readUntil(now());
                 long linkedSince = startupGate.linkedSince();
-                long quietAt = isOfTask(name) && linkedSince <= now() ? bursts.quietAt() : Long.MIN_VALUE;
+                long quietAt = isOfTask(name) && linkedSince <= now() ? quietAt() : Long.MIN_VALUE;
                 participation.review(group, mayClaim(name, participation), linkedSince, readUntil, quietAt, now());
                 publishClaim(name, participation, group);
             }
@@ -376,6 +376,11 @@ public final class ClaimReplica extends OwnedState {
                 groups.remove(name);
             }
         }
+    }
+
+    /** A burst of claims delays seats only while the loop is busy: an idle one has read the claims of its rivals. */
+    private long quietAt() {
+        return Math.min(bursts.quietAt(), ports().busyUntil().getAsLong());
     }
 
     private void publishClaim(String name, Participation participation, ClaimGroup group) {

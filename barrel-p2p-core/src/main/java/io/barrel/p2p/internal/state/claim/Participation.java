@@ -226,7 +226,7 @@ final class Participation {
      *
      * @param linkedSince since when this node has a neighbour; {@link Long#MAX_VALUE} if it has none
      * @param readUntil up to when it has read the claims of others, which lies in the past after a pause
-     * @param quietAt as {@link ClaimBursts#quietAt}; it delays only seats that no node has had
+     * @param quietAt until when a burst of claims keeps the loop busy; it delays only seats that no node has had
      */
     void review(ClaimGroup known, boolean gateOpen, long linkedSince, long readUntil, long quietAt, long now) {
         if (fitness.pollCheckDue(now)) {

@@ -128,7 +128,8 @@ final class ReplicaNet {
                     false,
                     () -> false,
                     () -> false,
-                    pauses);
+                    pauses,
+                    () -> 0);
             SyncPorts sync = new SyncPorts(
                     id,
                     wall,

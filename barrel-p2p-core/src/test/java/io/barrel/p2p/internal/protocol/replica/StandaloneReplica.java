@@ -42,7 +42,8 @@ public final class StandaloneReplica {
                 false,
                 () -> false,
                 () -> false,
-                new PauseDetector());
+                new PauseDetector(),
+                () -> 0);
     }
 
     /** Ports without a limit on memory, and without members. */

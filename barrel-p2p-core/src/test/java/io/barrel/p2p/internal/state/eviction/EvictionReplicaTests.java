@@ -61,7 +61,8 @@ class EvictionReplicaTests {
                 false,
                 () -> false,
                 () -> false,
-                pauses);
+                pauses,
+                () -> 0);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }

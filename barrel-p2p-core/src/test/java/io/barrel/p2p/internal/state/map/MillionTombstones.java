@@ -40,7 +40,8 @@ class MillionTombstones {
                 false,
                 () -> false,
                 () -> false,
-                new PauseDetector());
+                new PauseDetector(),
+                () -> 0);
         MapsReplica maps = new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));
         long before = heap();

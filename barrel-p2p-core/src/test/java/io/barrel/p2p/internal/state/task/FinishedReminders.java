@@ -81,7 +81,8 @@ class FinishedReminders {
                     false,
                     () -> false,
                     () -> false,
-                    new PauseDetector());
+                    new PauseDetector(),
+                    () -> 0);
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
                     name,
