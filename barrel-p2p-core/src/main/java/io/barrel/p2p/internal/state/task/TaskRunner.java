@@ -489,19 +489,21 @@ public final class TaskRunner {
         } else if (task.lacksLease) {
             // The request stays pending until the lease is there, or it would be repeated at once.
             task.pendingPlan = pending;
-        } else if (state != null) {
-            begin(task, state.planned(plan));
+        } else if (state != null && !begin(task, state.planned(plan))) {
+            // The task waits with its due tick in the entry. Without one, it would be planned again at once.
+            table.update(name, state.planned(plan.notStarted()));
         }
     }
 
-    private void begin(LocalTask task, JobState state) {
+    /** Starts the attempt, or assigns it to another node. Returns false if the task has to wait. */
+    private boolean begin(LocalTask task, JobState state) {
         JobState elsewhere = reassigned(task, state);
         if (elsewhere != null) {
             table.update(task.name, elsewhere);
-            return;
+            return true;
         }
         if (!canBeginOrEnqueue(task)) {
-            return;
+            return false;
         }
         task.missingSince = Long.MAX_VALUE;
         JobState started = state.started(self(), task.timeoutMillis);
@@ -512,5 +514,6 @@ public final class TaskRunner {
         table.update(task.name, started);
         outputs.accept(new StateOutput.Notify(
                 new TaskNotice.Run(table.topic(), task.name, task.definition, started.occurrence())));
+        return true;
     }
 }

@@ -96,6 +96,11 @@ public record TickPlan(long previous, long run, long following, int missed) {
                 : plan;
     }
 
+    /** The same plan, in which the occurrence that is due is only the next tick. */
+    TickPlan notStarted() {
+        return new TickPlan(previous, 0, run, missed);
+    }
+
     /**
      * Whether the plan leaves out a tick that could still have run at {@code time}, but is now superseded or too late.
      */

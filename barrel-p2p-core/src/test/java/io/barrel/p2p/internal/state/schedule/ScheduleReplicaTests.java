@@ -23,6 +23,7 @@ import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.task.AttemptState;
+import io.barrel.p2p.internal.state.task.FixedDelay;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
 import io.barrel.p2p.internal.state.task.RunOwner;
@@ -96,12 +97,16 @@ class ScheduleReplicaTests {
                 request != null;
                 request = take(ScheduleNotice.PlanRequested.class)) {
             assertThat(++planRequests).as("questions without an end").isLessThan(1_000);
-            TickPlan plan = broken.contains(request.job())
-                    ? null
-                    : TickPlan.of(recurrence, JobOptions.DEFAULT, request.after(), request.now());
+            TickPlan plan = broken.contains(request.job()) ? null : plan(request);
             replica.handle(
                     new StateInput.Execute(new ScheduleCommand.Planned(request.job(), request.after(), plan)), now);
         }
+    }
+
+    private TickPlan plan(ScheduleNotice.PlanRequested request) {
+        return recurrence instanceof FixedDelay delay
+                ? delay.plan(request.after(), request.now(), null)
+                : TickPlan.of(recurrence, JobOptions.DEFAULT, request.after(), request.now());
     }
 
     private <N extends StateNotice> @Nullable N take(Class<N> type) {
@@ -120,8 +125,11 @@ class ScheduleReplicaTests {
     }
 
     private void have(String job) {
-        handle(new StateInput.Execute(
-                new ScheduleCommand.Declare(job, DECLARATION, 0, 0, false, RetryBackoff.DEFAULT)));
+        have(job, DECLARATION);
+    }
+
+    private void have(String job, TaskDefinition definition) {
+        handle(new StateInput.Execute(new ScheduleCommand.Declare(job, definition, 0, 0, false, RetryBackoff.DEFAULT)));
         handle(new StateInput.Notified(new SeatNotice.Granted("job:" + job, 0, new Fence(1, SELF))));
     }
 
@@ -263,6 +271,65 @@ class ScheduleReplicaTests {
                 .isNotNull()
                 .extracting(TaskNotice.Run::name)
                 .isNotEqualTo(first.name());
+    }
+
+    @Test
+    void newJobWithAFixedDelayIsNotPlannedAgainWhileItWaitsForAThread() {
+        recurrence = Recurrence.fixedDelay(Duration.ofMinutes(1));
+        TaskDefinition definition = new TaskDefinition(recurrence.text(), Missed.ONCE, 0, 3);
+        have("a", definition);
+
+        have("job", definition);
+
+        assertThat(runAfterWaitingForTheThread().scheduledFor()).isEqualTo(EPOCH);
+    }
+
+    /** The entry of a run that has ended has no next tick until the holder of the seat has planned it. */
+    @Test
+    void overdueJobWithAFixedDelayIsNotPlannedAgainWhileItWaitsForAThread() {
+        recurrence = Recurrence.fixedDelay(Duration.ofMinutes(1));
+        TaskDefinition definition = new TaskDefinition(recurrence.text(), Missed.ONCE, 0, 3);
+        have("a", definition);
+        receive(NodeId.of("other@h"), 0, JobState.idle(definition, EPOCH - 90_000, null));
+
+        have("job", definition);
+
+        assertThat(runAfterWaitingForTheThread().scheduledFor()).isEqualTo(EPOCH - 30_000);
+    }
+
+    @Test
+    void ticksThatAJobHasMissedCountOnceAlthoughItWaitsForAThread() {
+        have("a");
+        advance(Duration.ofMinutes(1));
+        receive(NodeId.of("other@h"), 0, JobState.idle(DECLARATION, EPOCH - 120_000, null));
+
+        have("job");
+
+        assertThat(runAfterWaitingForTheThread())
+                .isEqualTo(new OccurrenceState(EPOCH + 60_000, EPOCH + 120_000, 1, 0, 2));
+        assertThat(entry("job").state()).extracting(JobState::totalMissed).isEqualTo(2L);
+    }
+
+    /** Lets the run that has the only thread go on for 5 s, in which the node must rest. Returns the next run. */
+    private OccurrenceState runAfterWaitingForTheThread() {
+        TaskNotice.Run first = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
+        planRequests = 0;
+        outputs.clear();
+        advance(Duration.ofSeconds(5));
+        assertThat(planRequests).isZero();
+        assertThat(outputs)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        StateOutput.ScheduleWakeUp.class,
+                        wakeUp -> assertThat(wakeUp.delayMillis()).isGreaterThan(30_000));
+        handle(new StateInput.Execute(new ScheduleCommand.Ended(
+                first.name(),
+                first.occurrence().scheduledFor(),
+                first.occurrence().attempt(),
+                RunResult.DONE)));
+        TaskNotice.Run next = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
+        assertThat(next.name()).isEqualTo("job");
+        return next.occurrence();
     }
 
     @Test
