@@ -89,10 +89,17 @@ public interface Reminders {
     /**
      * A reminder, as this node knows it; empty if there is none, and while this node is stopped. A thread sees its own
      * {@link #schedule} and {@link #cancel} at once.
+     *
+     * <p>A reminder that has fired for the last time is still found for ten minutes, without its payload, and a
+     * {@linkplain ReminderStatus#isFailed failed} one until it is cancelled. To learn whether a reminder will fire
+     * again, check {@code find(topic, name).flatMap(ReminderStatus::next).isPresent()}.
      */
     Optional<ReminderStatus> find(String topic, String name);
 
-    /** The reminders of a topic, ordered by name. */
+    /**
+     * The reminders of a topic, ordered by name. As with {@link #find}, they include failed ones, and those that have
+     * fired for the last time in the past ten minutes. Neither has a {@link ReminderStatus#next}.
+     */
     List<ReminderStatus> list(String topic);
 
     /**

@@ -176,12 +176,18 @@ public final class P2pReminders {
         return reminders.comeNow(topic, name);
     }
 
-    /** As {@link Reminders#find}. */
+    /**
+     * As {@link Reminders#find}. A reminder that has fired for the last time is still found for ten minutes, but has no
+     * {@link ReminderStatus#next}.
+     */
     public Optional<ReminderStatus> find(String topic, String name) {
         return reminders.find(topic, name);
     }
 
-    /** As {@link Reminders#list}. */
+    /**
+     * As {@link Reminders#list}. A reminder that has fired for the last time is still listed for ten minutes, but has
+     * no {@link ReminderStatus#next}.
+     */
     public List<ReminderStatus> list(String topic) {
         return reminders.list(topic);
     }
