@@ -33,7 +33,8 @@ final class InheritedState {
                 .findFirst()
                 .orElse(null);
         try {
-            return constructor == null || !values(thrown).equals(values(constructor.newInstance(thrown.getMessage())));
+            return constructor == null
+                    || !values(thrown).equals(values((Throwable) constructor.newInstance(thrown.getMessage())));
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(P2pService.class).debug("The state of {} cannot be read", type.getName(), e);
             return true;
@@ -52,24 +53,46 @@ final class InheritedState {
     }
 
     /** The getters of its class stand in for a field that a module of the JDK hides. */
-    private static List<@Nullable Object> values(Object exception) throws ReflectiveOperationException {
+    private static List<@Nullable Object> values(Throwable exception) throws ReflectiveOperationException {
         List<@Nullable Object> values = new ArrayList<>();
         for (Field field : fields(exception.getClass()).toList()) {
             if (field.trySetAccessible()) {
-                values.add(field.get(exception));
+                values.add(comparable(field.get(exception), field.getType(), exception));
             } else {
                 for (Method getter : getters(field.getDeclaringClass())) {
-                    values.add(getter.invoke(exception));
+                    values.add(comparable(getter.invoke(exception), getter.getReturnType(), exception));
                 }
             }
         }
         return values;
     }
 
+    /**
+     * The cause counts as unset, because no exception is sent with it. An object without {@code equals}, such as the
+     * response of a JAX-RS exception, counts by its primitive properties.
+     */
+    @SuppressWarnings("ReferenceEquality") // the very cause
+    private static @Nullable Object comparable(@Nullable Object value, Class<?> declared, Throwable exception)
+            throws ReflectiveOperationException {
+        if (value == null || value == exception.getCause()) {
+            return null;
+        }
+        if (value.getClass().getMethod("equals", Object.class).getDeclaringClass() != Object.class) {
+            return value;
+        }
+        List<Object> properties = new ArrayList<>();
+        for (Method getter : getters(declared)) {
+            if (getter.getReturnType().isPrimitive()) {
+                properties.add(getter.invoke(value));
+            }
+        }
+        return properties;
+    }
+
     private static List<Method> getters(Class<?> type) {
         return Stream.of(type.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0)
-                .filter(method -> method.getName().matches("get.+|is.+|toString"))
+                .filter(method -> method.getName().matches("(get|is|has)[A-Z].*"))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.barrel.p2p.map.MapFormat;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -332,6 +334,45 @@ class P2pMapsTests {
 
         assertThat(teams.get(one)).contains("one");
         assertThat(teams.get(other)).contains("other");
+    }
+
+    public static class Stamp {
+        public String name = "";
+        public UUID id = UUID.randomUUID();
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Stamp stamp && name.equals(stamp.name);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
+        }
+    }
+
+    public static class Album {
+        @JsonIgnoreProperties("id")
+        public Set<Stamp> stamps = new LinkedHashSet<>();
+
+        static Album of(String letters) {
+            Album album = new Album();
+            letters.chars().forEach(letter -> {
+                Stamp stamp = new Stamp();
+                stamp.name = Character.toString(letter);
+                album.stamps.add(stamp);
+            });
+            return album;
+        }
+    }
+
+    @Test
+    void fieldThatAKeyLeavesOutDoesNotDecideTheOrderOfItsSet() {
+        ReplicatedMap<Album, String> albums = maps.map("albums", Album.class, String.class);
+
+        done(albums.put(Album.of("hgfedcba"), "full"));
+
+        assertThat(albums.get(Album.of("abcdefgh"))).contains("full");
     }
 
     static LongStream seeds() {

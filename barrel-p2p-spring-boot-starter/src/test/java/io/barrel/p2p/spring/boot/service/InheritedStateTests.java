@@ -7,12 +7,15 @@ import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.wire.NodeId;
+import jakarta.standin.ResponseException;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.util.HashSet;
 import java.util.stream.Stream;
+import javax.naming.NamingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +35,9 @@ class InheritedStateTests {
 
     interface Ledger {
 
-        void book() throws RetryException, RejectedException, CutOffException, BarredException;
+        void book()
+                throws RetryException, RejectedException, CutOffException, BarredException, NoOrderException,
+                        LookupException;
     }
 
     static class RetryException extends SQLTransientException {
@@ -71,6 +76,21 @@ class InheritedStateTests {
         }
     }
 
+    static class NoOrderException extends ResponseException {
+
+        NoOrderException(int status) {
+            super("no order", status);
+        }
+    }
+
+    static class LookupException extends NamingException {
+
+        LookupException(long user) {
+            super("no user " + user);
+            setRootCause(new IOException("refused"));
+        }
+    }
+
     static class BarredForGoodException extends BarredException {
 
         final Thread unsent = Thread.currentThread();
@@ -102,7 +122,8 @@ class InheritedStateTests {
         chained.setNextException(new SQLException("next"));
         BarredException barred = new BarredException(7);
         barred.setAuthenticationRequest(new TestingAuthenticationToken("ann", "secret"));
-        return Stream.of(new RejectedException(5), chained, new CutOffException(512), barred);
+        return Stream.of(
+                new RejectedException(5), chained, new CutOffException(512), barred, new NoOrderException(409));
     }
 
     @ParameterizedTest
@@ -112,7 +133,12 @@ class InheritedStateTests {
     }
 
     static Stream<Throwable> withoutState() {
-        return Stream.of(new RejectedException(0), new CutOffException(0), new BarredException(7));
+        return Stream.of(
+                new RejectedException(0),
+                new CutOffException(0),
+                new BarredException(7),
+                new NoOrderException(500),
+                new LookupException(7));
     }
 
     @ParameterizedTest

@@ -1,12 +1,16 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
@@ -26,13 +30,13 @@ import tools.jackson.databind.type.CollectionType;
 @SuppressWarnings("serial") // never serialized
 final class SortedSets extends ValueDeserializerModifier {
 
-    /** The hash decides only if the JSON does not, as when an element is written by the serializer of its field. */
-    private static final Comparator<Element> ORDER =
-            Comparator.comparing(Element::json).thenComparingInt(Element::hash);
+    /** The hash comes first, because the JSON of an element alone may have fields that the key leaves out. */
+    private static final Comparator<Element> ORDER = Comparator.comparingInt(Element::hash)
+            .thenComparing(element -> element.json().obtain());
 
     private final JsonMapper original;
 
-    private record Element(@Nullable Object value, String json, int hash) {}
+    private record Element(@Nullable Object value, int hash, SingletonSupplier<String> json) {}
 
     private SortedSets(JsonMapper original) {
         this.original = original;
@@ -55,16 +59,24 @@ final class SortedSets extends ValueDeserializerModifier {
     }
 
     private Element element(@Nullable Object value) {
-        if (value == null) {
-            return new Element(null, "", 0);
+        return new Element(value, hash(value), SingletonSupplier.of(() -> json(value)));
+    }
+
+    /** 0 if the hash may differ between two reads, as that of a container of objects without {@code hashCode} does. */
+    private static int hash(@Nullable Object value) {
+        if (value == null || value instanceof Record || value instanceof Collection || value instanceof Map) {
+            return 0;
         }
-        int hash = value.hashCode() == System.identityHashCode(value) ? 0 : value.hashCode();
-        String type = value.getClass().getName();
+        return value.hashCode() == System.identityHashCode(value) ? 0 : value.hashCode();
+    }
+
+    private String json(@Nullable Object value) {
+        String type = value == null ? "" : value.getClass().getName();
         try {
-            return new Element(value, type + original.writeValueAsString(value), hash);
+            return type + original.writeValueAsString(value);
         } catch (JacksonException e) {
             PayloadCheck.logger.debug("A {} is sorted by its hash", type, ConversionFailures.redact(e));
-            return new Element(value, type, hash);
+            return type + Objects.hashCode(value);
         }
     }
 
