@@ -137,9 +137,9 @@ class BroadcastTests extends LocalNodesTest {
             await().untilAsserted(() -> assertThat(logs.messages(Level.ERROR))
                     .hasSize(3)
                     .allMatch(line -> line.startsWith("A listener to " + TOPIC + " failed")));
-            assertThat(logs.events().get(0).getThrowableProxy().getMessage()).isEqualTo("from the test");
-            assertThat(logs.events().get(2).getThrowableProxy()).isNull();
-            assertThat(logs.messages().get(2)).contains("java.lang.IllegalStateException: from the test");
+            assertThat(logs.events())
+                    .extracting(line -> line.getThrowableProxy().getMessage())
+                    .containsOnly("from the test");
         }
     }
 
