@@ -214,7 +214,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         if (batches.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        // The later stages are of the kind of the first, which advances the time of an in-memory cluster.
+        // Dependent stages inherit the class of the first, so waiting for them advances virtual time.
         CompletionStage<Void> written = putBatch(batches.get(0));
         for (List<SerializedEntry> next : batches.subList(1, batches.size())) {
             written = written.thenCompose(previous -> putBatch(next));

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
  * @param types names of its class and of its superclasses
  * @param message its message, if it has one
  * @param properties a complete JSON text for each, by name
- * @param inheritedState whether it has {@link InheritedState}; written only if true, and never by release 7
+ * @param inheritedState whether it has {@link InheritedState}; written only if true
  */
 record ExceptionEnvelope(
         List<String> types, @Nullable String message, Map<String, ByteBuffer> properties, boolean inheritedState) {

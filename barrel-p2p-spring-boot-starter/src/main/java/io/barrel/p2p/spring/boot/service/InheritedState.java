@@ -71,7 +71,7 @@ final class InheritedState {
      * The cause counts as unset, because no exception is sent with it. An object without {@code equals}, such as the
      * response of a JAX-RS exception, counts by its primitive properties.
      */
-    @SuppressWarnings("ReferenceEquality") // the very cause
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private static @Nullable Object comparable(@Nullable Object value, Class<?> declared, Throwable exception)
             throws ReflectiveOperationException {
         if (value == null || value == exception.getCause()) {

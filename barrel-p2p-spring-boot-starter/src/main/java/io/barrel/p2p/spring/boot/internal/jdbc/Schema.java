@@ -167,7 +167,7 @@ public final class Schema {
         }
     }
 
-    /** A table is forbidden or locked, so creating it is no remedy. */
+    /** Thrown if a table cannot be read because a privilege is missing or another session has locked it. */
     private static final class BlockedTableException extends DataAccessException {
 
         private static final long serialVersionUID = 1L;
