@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.test.internal.TestDirectories;
 import io.barrel.p2p.test.internal.TestHost;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;

@@ -51,6 +51,7 @@ final class SimMachines {
                     node.random(),
                     proximity(node),
                     banned -> false,
+                    () -> 0,
                     driver.nested(output -> NodeOverlay.apply(output, driver, network::count))));
         } else {
             bootFullStack(node, driver, settings);

@@ -9,6 +9,7 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,6 +34,9 @@ final class HandOverProtocol {
     /** How many candidates are dialled at once. */
     private static final int MAX_CONCURRENT_DIALS = 16;
 
+    /** A dial that takes longer than this, as in an overload, no longer counts towards that limit. */
+    private static final long DIAL_MILLIS = 3_000;
+
     /** How many contacts are asked at most. */
     private static final int MAX_SEARCHES = 16;
 
@@ -55,7 +59,11 @@ final class HandOverProtocol {
     /** The members that may take the entries, in the order in which they are asked. */
     private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
 
-    private final Set<NodeId> dialled = new HashSet<>();
+    /** The candidates that are being dialled, and since when. */
+    private final Map<NodeId, Long> dialled = new HashMap<>();
+
+    /** The candidates that have answered a dial, and have not been silent since. */
+    private final Set<NodeId> reached = new HashSet<>();
 
     /** The members that were reached and have not taken the entries. */
     private final Map<NodeId, Peer> declined = new LinkedHashMap<>();
@@ -125,7 +133,8 @@ final class HandOverProtocol {
 
     /** Goes on with the hand-over if the new link is to a candidate that was dialled. */
     void onLinked(NodeId peer, long now) {
-        if (dialled.remove(peer)) {
+        if (dialled.remove(peer) != null) {
+            reached.add(peer);
             proceed(now);
         }
     }
@@ -143,7 +152,7 @@ final class HandOverProtocol {
 
     /** Gives up a candidate that could not be dialled. */
     void onConnectFailed(NodeId peer, long now) {
-        if (dialled.remove(peer) && candidates.remove(peer) != null) {
+        if (dialled.remove(peer) != null && candidates.remove(peer) != null) {
             failure = failure == Outcome.NOBODY_STAYS ? Outcome.UNREACHABLE : failure;
             proceed(now);
         }
@@ -210,22 +219,27 @@ final class HandOverProtocol {
         if (silent != null && now - lastResponseAt >= responseTimeout) {
             responseTimeout *= 2;
             target = null;
+            reached.remove(silent);
             Peer last = candidates.remove(silent);
             if (last != null) {
                 candidates.put(silent, last);
             }
-            dial();
+            dial(now);
             proceed(now);
+        } else if (silent == null && !dialled.isEmpty()) {
+            dial(now);
         }
     }
 
-    /** Asks the next member that is linked, or dials some. */
+    /** Asks the next member that is linked, or dials some. An older link may lead to a member that has failed. */
     private void proceed(long now) {
         if (!active || target != null) {
             return;
         }
-        NodeId next =
-                candidates.keySet().stream().filter(links::isLinked).findFirst().orElse(null);
+        NodeId next = candidates.keySet().stream()
+                .filter(links::isLinked)
+                .min(Comparator.comparing((NodeId node) -> !reached.contains(node)))
+                .orElse(null);
         if (next != null) {
             target = next;
             lastResponseAt = now;
@@ -234,7 +248,7 @@ final class HandOverProtocol {
         } else if (candidates.isEmpty() && searchUntil == 0 && searches == MAX_SEARCHES) {
             end(failure, null);
         } else if (!candidates.isEmpty()) {
-            dial();
+            dial(now);
         } else if (searchUntil == 0) {
             searches++;
             searchUntil = now + CONTACT_TIMEOUT_MILLIS;
@@ -243,9 +257,9 @@ final class HandOverProtocol {
     }
 
     private void decline(NodeId peer) {
-        Peer reached = candidates.remove(peer);
-        if (reached != null) {
-            declined.put(peer, reached);
+        Peer candidate = candidates.remove(peer);
+        if (candidate != null) {
+            declined.put(peer, candidate);
         }
     }
 
@@ -266,9 +280,15 @@ final class HandOverProtocol {
         proceed(now);
     }
 
-    private void dial() {
+    private void dial(long now) {
+        long recent = dialled.values().stream()
+                .filter(since -> now - since <= DIAL_MILLIS)
+                .count();
         for (Peer peer : List.copyOf(candidates.values())) {
-            if (dialled.size() < MAX_CONCURRENT_DIALS && !links.isLinked(peer.node()) && dialled.add(peer.node())) {
+            if (recent < MAX_CONCURRENT_DIALS
+                    && !links.isLinked(peer.node())
+                    && dialled.putIfAbsent(peer.node(), now) == null) {
+                recent++;
                 effects.connect(peer);
             }
         }

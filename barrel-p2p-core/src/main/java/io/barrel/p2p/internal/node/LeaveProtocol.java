@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.swim.RepairBackoff;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -84,6 +85,12 @@ final class LeaveProtocol {
     /** How long the slowest response took, in milliseconds. */
     private long slowestResponse;
 
+    /** How many members have answered since the last wave that they leave too. */
+    private int leavers;
+
+    /** When the last wave began. */
+    private long waveAt;
+
     /** How many members the next wave dials. */
     private int waveSize;
 
@@ -110,6 +117,8 @@ final class LeaveProtocol {
         active = true;
         released = false;
         leftAt = now;
+        waveAt = Long.MIN_VALUE;
+        leavers = 0;
         waveSize = FIRST_WAVE;
         slowestResponse = 0;
         confirmations = 0;
@@ -144,7 +153,9 @@ final class LeaveProtocol {
         }
         pending.remove(peer);
         slowestResponse = Math.max(slowestResponse, now - probe.sentAt());
-        if (response.reason() != Disconnect.Reason.LEAVING) {
+        if (response.reason() == Disconnect.Reason.LEAVING) {
+            leavers++;
+        } else {
             confirmations++;
             neighbourStays |= probe.toNeighbour();
             if (confirmations <= REQUIRED_CONFIRMATIONS) {
@@ -196,7 +207,7 @@ final class LeaveProtocol {
             return;
         }
         if (confirmations < REQUIRED_CONFIRMATIONS && (pending.isEmpty() || elapsed >= NEIGHBOUR_TIMEOUT_MILLIS)) {
-            dialOthers();
+            dialOthers(now);
         }
         schedule();
     }
@@ -209,13 +220,29 @@ final class LeaveProtocol {
         effects.schedule(new NodeTimer.Leave(), WAVE_MILLIS);
     }
 
-    private void dialOthers() {
-        for (Peer other : roster.randomAlive(Math.min(waveSize, MAX_PEERS - tried.size()), tried::contains)) {
+    private void dialOthers(long now) {
+        int size = Math.min(nextWaveSize(now), MAX_PEERS - tried.size());
+        for (Peer other : roster.randomAlive(size, tried::contains)) {
             tried.add(other.node());
             dialled.add(other.node());
             effects.connect(other);
         }
-        waveSize *= 2;
+    }
+
+    /** Waves that back off still grow with each member that leaves too, because then few may stay. */
+    private int nextWaveSize(long now) {
+        long pause = roster.backoff().waveMillis(leftAt, now);
+        int size = RepairBackoff.WAVE_SIZE * leavers;
+        leavers = 0;
+        if (pause == 0) {
+            size = waveSize;
+            waveSize *= 2;
+            waveAt = now;
+        } else if (now >= waveAt + pause) {
+            size = Math.max(size, RepairBackoff.WAVE_SIZE);
+            waveAt = now;
+        }
+        return size;
     }
 
     /**

@@ -189,4 +189,7 @@ public sealed interface NodeInput extends ProtocolInput {
             return timer instanceof NodeTimer.OfState ofState && ofState.timer() instanceof ReplicaTimer.Merge;
         }
     }
+
+    /** A link or a dial has reached its timeout, and gets more time because responses are slow. */
+    record TimeoutExtended() implements NodeInput {}
 }

@@ -86,7 +86,7 @@ public final class NodeMachine {
         this.effects = effects;
         this.context = new MachineContext(settings, ports, effects);
         this.steps = context.steps;
-        this.overlay = new NodeOverlay(context, this::onEvent);
+        this.overlay = new NodeOverlay(context, () -> roster().view().countPresent(), this::onEvent);
         this.gossip = new NodeGossip(
                 context, overlay.membership(), node -> roster().view().isDead(node), this::onInternalBroadcast);
         this.time = new NodeTime(settings, ports, effects);
@@ -327,6 +327,8 @@ public final class NodeMachine {
             states.enqueue(new StateInput.MemberChanged(lifted.node()), context.now);
         } else if (input instanceof NodeInput.SeekContact) {
             lifecycle.rejoinIfIsolated();
+        } else if (input instanceof NodeInput.TimeoutExtended) {
+            recovery.onTimeoutExtended();
         } else if (input instanceof NodeInput.ProbeEnded ended) {
             roster.enqueue(replica -> replica.onProbeEnded(ended.peer(), ended.reached()));
         } else if (input instanceof NodeInput.CheckClock

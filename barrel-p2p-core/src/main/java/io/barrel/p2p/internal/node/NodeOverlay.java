@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.protocol.hyparview.ViewState;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** Connects the overlay with the other protocols of a node. */
 public final class NodeOverlay {
@@ -19,9 +20,10 @@ public final class NodeOverlay {
     /**
      * Creates an overlay that has not joined yet.
      *
+     * @param members how many members are present
      * @param events takes events about neighbours
      */
-    NodeOverlay(MachineContext context, Consumer<P2pEvent> events) {
+    NodeOverlay(MachineContext context, IntSupplier members, Consumer<P2pEvent> events) {
         this.context = context;
         this.membership = new HyParView(
                 context.settings.self(),
@@ -29,6 +31,7 @@ public final class NodeOverlay {
                 context.ports.membershipRandom(),
                 context.ports.proximity(),
                 context.ports.revocations()::isNodeRevoked,
+                members,
                 context.effects.nested(output -> apply(output, context.effects, events)));
     }
 

@@ -137,7 +137,7 @@ final class PauseRecovery {
     }
 
     private void review(long now) {
-        if (pings.pollDue(now)) {
+        if (pings.pollDue(now, roster.backoff().pingMillis(now))) {
             ping.accept(now);
             wakeStates();
         }
@@ -185,9 +185,20 @@ final class PauseRecovery {
                 && !link.portClosed()
                 && overlay.isActive(link.peer())
                 && states.peerCount() > 0) {
-            linkLostAt = context.now;
-            scheduleHeartbeat();
+            watchForPauses();
         }
+    }
+
+    /** Without the backoff a link might be lost now. A leader must not notice its pauses later because of that. */
+    void onTimeoutExtended() {
+        if (states.state(ClaimReplica.NAME, ClaimReplica.class).leads()) {
+            watchForPauses();
+        }
+    }
+
+    private void watchForPauses() {
+        linkLostAt = context.now;
+        scheduleHeartbeat();
     }
 
     private boolean hasJustLostLink(long time) {

@@ -32,12 +32,12 @@ final class RecoveryPings {
     /** @param byDegraded whether all of these neighbours are degraded themselves */
     record Acknowledgement(long sentAt, Set<NodeId> peers, boolean byDegraded) {}
 
-    /** Whether a ping is to be sent now. If so, the next is due a period later. */
-    boolean pollDue(long now) {
+    /** Whether a ping is to be sent now. If so, the next is due a period later, or after that backoff. */
+    boolean pollDue(long now, long backoffMillis) {
         if (now < dueAt) {
             return false;
         }
-        dueAt = now + PERIOD_MILLIS;
+        dueAt = now + Math.max(PERIOD_MILLIS, backoffMillis);
         return true;
     }
 

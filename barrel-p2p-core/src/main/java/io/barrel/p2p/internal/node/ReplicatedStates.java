@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -111,8 +112,7 @@ final class ReplicatedStates {
         this.others = others;
         NodeId self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
-        this.members =
-                () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT);
+        this.members = roster.view()::countPresent;
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), outputsOf(RevocationReplica.NAME)));
@@ -162,6 +162,9 @@ final class ReplicatedStates {
                     statePorts,
                     outputsOf(ClaimReplica.NAME));
             add(claims);
+            String version = settings.rosterSelf().version();
+            roster.backoff()
+                    .setMayHaveQuorum(() -> claims.mayHaveQuorum(node -> runsOtherVersion(roster, node, version)));
             add(new ScheduleReplica(
                     settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT),
                     settings.replica(),
@@ -175,6 +178,13 @@ final class ReplicatedStates {
         for (NodeSettings.StateFactory extra : settings.extraStates()) {
             add(extra.create(settings, time.hybridClock(), ports.random(), this::outputsOf));
         }
+    }
+
+    private static boolean runsOtherVersion(RosterReplica roster, NodeId node, @Nullable String version) {
+        return roster.view()
+                .member(node)
+                .filter(member -> member.status().isPresent() && !Objects.equals(member.version(), version))
+                .isPresent();
     }
 
     private void add(ReplicatedState state) {

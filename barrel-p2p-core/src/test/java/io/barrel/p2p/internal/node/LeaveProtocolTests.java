@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +142,22 @@ class LeaveProtocolTests {
         respond("stays", Reason.UNKNOWN_EDGE);
 
         assertThat(isReleased()).isTrue();
+    }
+
+    @Test
+    void throttledNodeDialsTwoMembersAndTwoMoreForEachThatLeavesToo() {
+        start(3, IntStream.range(0, 40).mapToObj(i -> "m" + i).toArray(String[]::new));
+        machine.roster().backoff().onTimer(100, now);
+        leave();
+
+        pass(LeaveProtocol.MIN_TIMEOUT_MILLIS);
+        assertThat(dialled()).hasSize(2);
+
+        respond("m0", Reason.LEAVING);
+        respond("m1", Reason.LEAVING);
+        respond("m2", Reason.UNKNOWN_EDGE);
+        pass(LeaveProtocol.MIN_TIMEOUT_MILLIS);
+        assertThat(dialled()).hasSize(6);
     }
 
     @Test

@@ -10,6 +10,8 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import java.util.List;
@@ -99,6 +101,22 @@ class PauseRecoveryTests {
         pause(200);
 
         assertThat(health.isDegraded()).isEqualTo(atOnce);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shortPauseDegradesALeaderRightAfterATimeoutIsExtended(boolean leads) {
+        if (leads) {
+            ClaimOptions election = new ClaimOptions(1, ClaimOptions.Placement.FIRST, false, 0, false, 1, 0, false);
+            node.handle(new NodeInput.Execute(List.of(new ClaimCommand.Enter("leader:x", election, false)), false));
+            cluster.run(30_000);
+        }
+        node.delays = message -> true;
+        node.handle(new NodeInput.TimeoutExtended());
+
+        pause(200);
+
+        assertThat(health.isDegraded()).isEqualTo(leads);
     }
 
     @Test

@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Figures that become a CSV file, and lines of the build's output. */
-final class Table {
+public final class Table {
 
     private final List<String> lines = new ArrayList<>();
 
-    Table(String... columns) {
+    public Table(String... columns) {
         lines.add(String.join(",", columns));
     }
 
-    Table add(Object... values) {
+    public Table add(Object... values) {
         String line = Stream.of(values).map(Table::text).collect(Collectors.joining(","));
         lines.add(line);
         System.out.println(lines.get(0) + ": " + line);
@@ -29,7 +29,7 @@ final class Table {
         return value instanceof Double number ? String.format(Locale.ROOT, "%.6g", number) : value.toString();
     }
 
-    void write(Path file) throws IOException {
+    public void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, lines);
     }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DialRequest {
 
+    /** Responses may be fast again after this time. */
+    private static final long MAX_EXTENSION_MILLIS = 1_000;
+
     private final PeerAddress address;
     private final @Nullable NodeId expected;
     private final long replaces;
@@ -90,6 +93,14 @@ public final class DialRequest {
     /** Milliseconds until the QUIC connection must be up. */
     public long timeoutMillis() {
         return timeoutMillis;
+    }
+
+    /**
+     * For how many more milliseconds a dial whose timeout has expired is to wait, because responses are slow; 0 if it
+     * has failed.
+     */
+    public static long extensionMillis(long elapsedMillis, TransportListener listener) {
+        return Math.max(0, Math.min(MAX_EXTENSION_MILLIS, 2 * listener.minIdleMillis() - elapsedMillis));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.io.link;
 
+import java.util.function.LongSupplier;
+
 /**
  * Detects a dead peer from the count of received packets. It counts silent ticks, not time: if this process was
  * paused, the peer's responses are still unread in the socket, and the elapsed time proves nothing. Confined to the
@@ -11,6 +13,7 @@ public final class IdleDetector {
     public static final int TICKS_PER_TIMEOUT = 4;
 
     private final long tickMillis;
+    private final LongSupplier minIdleMillis;
     private long lastTick;
     private long lastReceived;
     private int silentTicks;
@@ -23,10 +26,12 @@ public final class IdleDetector {
      * Starts now.
      *
      * @param idleTimeoutMillis silence after which the peer is lost
+     * @param minIdleMillis as {@link TransportListener#minIdleMillis}
      * @param now monotonic milliseconds
      * @param received packets received so far
      */
-    public IdleDetector(long idleTimeoutMillis, long now, long received) {
+    public IdleDetector(long idleTimeoutMillis, LongSupplier minIdleMillis, long now, long received) {
+        this.minIdleMillis = minIdleMillis;
         tickMillis = Math.max(1, idleTimeoutMillis / TICKS_PER_TIMEOUT);
         lastTick = now;
         lastReceived = received;
@@ -65,6 +70,6 @@ public final class IdleDetector {
             silentTicks = Math.min(silentTicks, TICKS_PER_TIMEOUT - 2);
             return false;
         }
-        return ++silentTicks > TICKS_PER_TIMEOUT - 1;
+        return ++silentTicks >= TICKS_PER_TIMEOUT && silentTicks * tickMillis >= minIdleMillis.getAsLong();
     }
 }

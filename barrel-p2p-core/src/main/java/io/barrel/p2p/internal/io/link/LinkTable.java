@@ -63,6 +63,11 @@ public final class LinkTable {
             return Long.compare(incarnation, other);
         }
 
+        /** As {@link TransportListener#minIdleMillis}. */
+        default long minIdleMillis() {
+            return 0;
+        }
+
         /** A dial asked for by {@link LinkTable#connect} failed. */
         void connectFailed(NodeId peer, DialFailure failure);
     }
@@ -278,7 +283,7 @@ public final class LinkTable {
                         entry.peer().address(),
                         entry.node,
                         link.id(),
-                        true,
+                        owner.minIdleMillis() == 0, // racing would only add to an overload
                         config.redialBoundMillis(link.statistics().rttNanos())));
             }
             return;

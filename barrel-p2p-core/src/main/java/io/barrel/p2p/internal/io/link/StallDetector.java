@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.io.link;
 
+import java.util.function.LongSupplier;
+
 /**
  * Detects that frames do not get through to a peer that is alive. There are two causes:
  *
@@ -46,6 +48,7 @@ public final class StallDetector {
     private static final int SUSPECT_TICKS = 4 * ACTIVE_TICKS;
 
     private final long idleTimeoutMillis;
+    private final LongSupplier minIdleMillis;
     private final long tickMillis;
     private long lastTick;
     private long lastRetransmitted;
@@ -68,8 +71,10 @@ public final class StallDetector {
      * Starts with no frame in flight.
      *
      * @param idleTimeoutMillis for how long frames may fail to get through
+     * @param minIdleMillis as {@link TransportListener#minIdleMillis}
      */
-    public StallDetector(long idleTimeoutMillis) {
+    public StallDetector(long idleTimeoutMillis, LongSupplier minIdleMillis) {
+        this.minIdleMillis = minIdleMillis;
         this.idleTimeoutMillis = idleTimeoutMillis;
         this.tickMillis = Math.max(1, idleTimeoutMillis / IdleDetector.TICKS_PER_TIMEOUT);
     }
@@ -147,7 +152,11 @@ public final class StallDetector {
             stalledResponses = 0;
         }
         waiting = hasPending;
-        return hasPending && stalledResponses >= MIN_EVIDENCE && now - waitingSince >= idleTimeoutMillis;
+        return hasPending && stalledResponses >= MIN_EVIDENCE && isTimedOut(now - waitingSince);
+    }
+
+    private boolean isTimedOut(long millis) {
+        return millis >= idleTimeoutMillis && millis >= minIdleMillis.getAsLong();
     }
 
     private Action decide(long now, boolean retransmitting) {
@@ -162,7 +171,7 @@ public final class StallDetector {
             return Action.SHRINK;
         }
         // Only if something was just retransmitted again: what was retransmitted before may have arrived meanwhile.
-        boolean replace = shrunk && retransmitting && peerAlive && suspectMillis >= idleTimeoutMillis;
+        boolean replace = shrunk && retransmitting && peerAlive && isTimedOut(suspectMillis);
         return replace ? Action.REPLACE : Action.PROBE;
     }
 }

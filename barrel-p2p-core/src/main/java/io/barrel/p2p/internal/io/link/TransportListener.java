@@ -34,6 +34,24 @@ public interface TransportListener {
      */
     void relay(Route route, ByteBuffer packet);
 
+    /**
+     * For how many milliseconds a peer may be silent now, whatever the idle timeout is; 0 unless responses are slow. A
+     * dial may take twice as long. To be asked when a timeout has expired.
+     */
+    default long minIdleMillis() {
+        return 0;
+    }
+
+    /**
+     * Whether to drop the first packet of a connection, because this node is too far behind to answer it in time.
+     *
+     * @param pending how many inbound connections are not authenticated yet
+     * @param oldestMillis the age of the oldest of them
+     */
+    default boolean shedsHandshakes(int pending, long oldestMillis) {
+        return false;
+    }
+
     /** A link that was up has ended; no more frames come from it. Called once for a link. */
     void linkDown(Link link, LinkEnd end);
 }

@@ -193,6 +193,13 @@ final class Dial implements HandshakeDriver.DialHandle {
     }
 
     private void onTimeout() {
+        long extension = DialRequest.extensionMillis(timeoutMillis, connections.listener());
+        if (extension > 0) {
+            timeoutMillis += extension;
+            deadline = loop.now() + extension;
+            startTimeout();
+            return;
+        }
         boolean unresolved = attempts == null;
         DialFailure.Kind kind = unresolved ? DialFailure.Kind.UNRESOLVED : DialFailure.Kind.UNREACHABLE;
         String what = unresolved ? target.host() + " was not resolved" : lastDetail;

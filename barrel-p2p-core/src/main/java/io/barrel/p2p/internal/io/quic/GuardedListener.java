@@ -65,6 +65,16 @@ final class GuardedListener implements TransportListener {
         guard("linkDown", Input.LOCAL, () -> listener.linkDown(link, end));
     }
 
+    @Override
+    public long minIdleMillis() {
+        return listener.minIdleMillis();
+    }
+
+    @Override
+    public boolean shedsHandshakes(int pending, long oldestMillis) {
+        return listener.shedsHandshakes(pending, oldestMillis);
+    }
+
     private void guard(String call, Input input, Runnable task) {
         try {
             task.run();

@@ -72,7 +72,7 @@ final class KeepAlive {
         this.channel = connection.channel();
         this.idleTimeout = idleTimeout;
         this.hasPending = hasPending;
-        this.stallDetector = new StallDetector(idleTimeout.toMillis());
+        this.stallDetector = new StallDetector(idleTimeout.toMillis(), this::minIdleMillis);
         this.closedPort = new ClosedPortDetector(connection.connections().loop(), new PortOwner());
     }
 
@@ -82,7 +82,7 @@ final class KeepAlive {
             idleDetector = null;
             closedPort.stop();
         } else if (idleDetector == null) {
-            idleDetector = new IdleDetector(idleTimeout.toMillis(), now(), sample());
+            idleDetector = new IdleDetector(idleTimeout.toMillis(), this::minIdleMillis, now(), sample());
             closedPort.start();
             ping();
             cancel();
@@ -213,6 +213,10 @@ final class KeepAlive {
     /** Bytes of frames have arrived. */
     void onBytesReceived(int bytes) {
         deliveredBytes += bytes;
+    }
+
+    private long minIdleMillis() {
+        return connection.connections().listener().minIdleMillis();
     }
 
     private static long now() {

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.framing.Limits;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.ClosedPortDetector;
+import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.LinkEnd;
 import io.barrel.p2p.wire.PeerAddress;
 import io.netty.buffer.ByteBuf;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,6 +106,10 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
 
     boolean dialled() {
         return dial != null;
+    }
+
+    long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedNanos);
     }
 
     boolean hasEnded() {
@@ -228,13 +234,15 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void startHandshakeTimer() {
-        handshakeTimer = connections.schedule(
-                this::onHandshakeTimeout,
-                connections.config().handshakeTimeout().toMillis());
+        long millis = connections.config().handshakeTimeout().toMillis();
+        handshakeTimer = connections.schedule(() -> onHandshakeTimeout(millis), millis);
     }
 
-    private void onHandshakeTimeout() {
-        if (authentication != null) {
+    private void onHandshakeTimeout(long elapsed) {
+        long extension = DialRequest.extensionMillis(elapsed, connections.listener());
+        if (extension > 0) {
+            handshakeTimer = connections.schedule(() -> onHandshakeTimeout(elapsed + extension), extension);
+        } else if (authentication != null) {
             authentication.onTimeout();
         } else {
             close(CloseReason.AUTHENTICATION, "the QUIC handshake timed out");

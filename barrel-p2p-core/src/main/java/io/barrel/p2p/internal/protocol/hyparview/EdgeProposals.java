@@ -49,6 +49,7 @@ final class EdgeProposals {
         private final long edge;
         private final Cause cause;
         private @Nullable MembershipMessage message;
+        private @Nullable NodeId introducer;
         private boolean high;
         private boolean joinOnRefusal;
 
@@ -72,6 +73,16 @@ final class EdgeProposals {
 
         Cause cause() {
             return cause;
+        }
+
+        /** The neighbour that named the peer in a FORWARD_JOIN; null for other causes. */
+        @Nullable
+        NodeId introducer() {
+            return introducer;
+        }
+
+        void setIntroducer(NodeId introducer) {
+            this.introducer = introducer;
         }
 
         boolean isSent() {
@@ -145,21 +156,11 @@ final class EdgeProposals {
         return isFull() || count(proposal -> proposal.cause == Cause.WALK) >= maxWalks;
     }
 
-    /** How many peers were asked and may accept at any moment. */
-    int sentCount() {
-        return count(Proposal::isSent);
-    }
-
-    /** How many slots of the active view the pending proposals reserve. */
-    int reservedSlots() {
-        return count(proposal -> proposal.isSent() || proposal.cause == Cause.PROMOTION);
-    }
-
     boolean hasHighPriority() {
         return count(proposal -> proposal.isSent() && proposal.high) > 0;
     }
 
-    private int count(Predicate<Proposal> condition) {
+    int count(Predicate<Proposal> condition) {
         int count = 0;
         for (Proposal proposal : byPeer.values()) {
             if (condition.test(proposal)) {

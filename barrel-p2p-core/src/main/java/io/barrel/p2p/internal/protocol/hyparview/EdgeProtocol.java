@@ -132,7 +132,7 @@ final class EdgeProtocol {
             views.addPassive(from, now);
             context.send(from.node(), new Disconnect(edge, Disconnect.Reason.DROPPED));
         } else {
-            views.addActive(from, edge, false, now);
+            views.addActive(from, edge, requests.splitsEdge(local), now);
         }
     }
 

@@ -80,7 +80,7 @@ final class EdgeRequests {
      * The walk of a newcomer ends here: accepts the newcomer even if the active view is full. If too many walks end
      * here, this node only remembers the newcomer.
      */
-    void acceptForwardJoin(Peer joiner, long now) {
+    void acceptForwardJoin(NodeId from, Peer joiner, long now) {
         if (active.contains(joiner.node()) || proposals.contains(joiner.node())) {
             return;
         }
@@ -88,7 +88,9 @@ final class EdgeRequests {
             views.addPassive(joiner, now);
             return;
         }
-        connect(open(joiner, Cause.WALK));
+        Proposal proposal = open(joiner, Cause.WALK);
+        proposal.setIntroducer(from);
+        connect(proposal);
     }
 
     /**
@@ -128,7 +130,8 @@ final class EdgeRequests {
     }
 
     private boolean canPromote() {
-        return active.size() + proposals.reservedSlots() < context.config().activeSize() && !proposals.isFull();
+        int reserved = proposals.count(proposal -> promisesSlot(proposal) || proposal.cause() == Cause.PROMOTION);
+        return active.size() + reserved < context.config().activeSize() && !proposals.isFull();
     }
 
     private Proposal open(Peer peer, Cause cause) {
@@ -194,8 +197,22 @@ final class EdgeRequests {
      * Whether a slot is free. Slots with a sent proposal count as taken, except for our proposal to this peer.
      */
     boolean hasFreeSlot(@Nullable Proposal local) {
-        int promised = proposals.sentCount() - (local != null && local.isSent() ? 1 : 0);
+        int promised = proposals.count(proposal -> proposal != local && promisesSlot(proposal));
         return active.size() + promised < context.config().activeSize();
+    }
+
+    /** A node whose edge was split keeps the slot for the new node while it dials that. */
+    private boolean promisesSlot(Proposal proposal) {
+        return proposal.isSent() || (proposal.cause() == Cause.WALK && context.splitsEdges());
+    }
+
+    /**
+     * Whether the peer that is evicted for that proposal is to become a neighbour of the new node too. A node that was
+     * itself evicted for it has lost its introducer, and must not continue that chain.
+     */
+    boolean splitsEdge(Proposal proposal) {
+        NodeId introducer = proposal.introducer();
+        return introducer != null && active.contains(introducer) && context.splitsEdges();
     }
 
     /** The peer refused the proposal, and is also our contact: asks to join through it. */

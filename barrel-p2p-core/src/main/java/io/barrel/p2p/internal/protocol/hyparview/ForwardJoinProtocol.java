@@ -21,14 +21,16 @@ final class ForwardJoinProtocol {
         this.requests = requests;
     }
 
-    /** This node is the contact: starts a walk at each other active peer. */
+    /**
+     * This node is the contact: starts a walk at each other active peer. If edges are split, this node and each walk
+     * give the new node two neighbours, so fewer walks fill its view.
+     */
     void begin(Peer joiner) {
-        List<Neighbour> peers = views.active().all();
-        for (Neighbour peer : peers) {
-            if (!peer.node().equals(joiner.node())) {
-                forward(peer, joiner, context.config().arwl());
-            }
-        }
+        int activeSize = context.config().activeSize();
+        views.active().all().stream()
+                .filter(peer -> !peer.node().equals(joiner.node()))
+                .limit(context.splitsEdges() ? Math.max(1, activeSize / 2 - 1) : activeSize)
+                .forEach(peer -> forward(peer, joiner, context.config().arwl()));
     }
 
     private void forward(Neighbour to, Peer joiner, int ttl) {
@@ -44,7 +46,7 @@ final class ForwardJoinProtocol {
         HyParViewConfig config = context.config();
         int ttl = Math.max(0, Math.min(claimedTtl, config.arwl()));
         if (ttl == 0 || views.active().size() == 1) {
-            requests.acceptForwardJoin(joiner, now);
+            requests.acceptForwardJoin(from, joiner, now);
             return;
         }
         if (ttl == config.prwl()) {
@@ -55,7 +57,7 @@ final class ForwardJoinProtocol {
         if (next != null) {
             forward(next, joiner, ttl - 1);
         } else {
-            requests.acceptForwardJoin(joiner, now);
+            requests.acceptForwardJoin(from, joiner, now);
         }
     }
 }

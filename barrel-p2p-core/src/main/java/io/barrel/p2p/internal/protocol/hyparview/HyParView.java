@@ -18,6 +18,7 @@ import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -60,6 +61,7 @@ public final class HyParView {
      * @param proximity how far linked peers are
      * @param banned nodes that it never dials and never takes into a view; if one is barred while it is in a view, the
      *     machine must get a {@link MembershipInput.LinkLost}
+     * @param members how many members the cluster has; 0 if that is not known
      * @param effects through which it acts
      */
     public HyParView(
@@ -68,8 +70,9 @@ public final class HyParView {
             RandomGenerator random,
             Proximity proximity,
             Predicate<NodeId> banned,
+            IntSupplier members,
             Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
-        this.context = new MembershipContext(self.node(), config, random, proximity, banned, effects);
+        this.context = new MembershipContext(self.node(), config, random, proximity, banned, members, effects);
         this.contacts = new ContactSearch(context);
         this.views = new PeerViews(context, contacts);
         ProximityOptimizer optimizer = new ProximityOptimizer(context, views.active());

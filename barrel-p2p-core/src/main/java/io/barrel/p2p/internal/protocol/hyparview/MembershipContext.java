@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Proximity;
 import io.barrel.p2p.wire.NodeId;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
  * @param random the only source of randomness
  * @param proximity how far peers are
  * @param banned nodes that it does not link to
+ * @param members how many members the cluster has; 0 if that is not known
  * @param effects through which it acts
  */
 record MembershipContext(
@@ -24,7 +26,20 @@ record MembershipContext(
         RandomGenerator random,
         Proximity proximity,
         Predicate<NodeId> banned,
+        IntSupplier members,
         Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
+
+    /** In a cluster of up to this size, most nodes have links to each other, so a search for a free slot is cheap. */
+    private static final int SMALL_CLUSTER = 16;
+
+    /**
+     * Whether a walk ends by splitting an edge: both its ends become neighbours of the new node. Otherwise one of them
+     * would dial full peers until it finds a free slot. With large views, too many of the few walks would end at a
+     * neighbour of the new node.
+     */
+    boolean splitsEdges() {
+        return config.activeSize() <= SMALL_CLUSTER / 2 && members.getAsInt() > SMALL_CLUSTER;
+    }
 
     boolean isSelf(NodeId node) {
         return self.equals(node);

@@ -45,20 +45,29 @@ final class MassFailureProbe {
     private final MemberViewUpdater members;
     private final Prober prober;
     private final Predicate<NodeId> isNeighbour;
+    private final RepairBackoff backoff;
     private final Deque<Long> losses = new ArrayDeque<>();
     private final Set<NodeId> dialled = new HashSet<>();
     private final Set<NodeId> pending = new HashSet<>();
     private long startedAt = -MIN_INTERVAL_MILLIS;
+    private long waveAt = Long.MIN_VALUE;
     private boolean due;
     private boolean small;
+    private boolean backedOff;
     private int waveSize;
     private int responses;
 
-    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober, Predicate<NodeId> isNeighbour) {
+    MassFailureProbe(
+            RosterContext context,
+            MemberViewUpdater members,
+            Prober prober,
+            Predicate<NodeId> isNeighbour,
+            RepairBackoff backoff) {
         this.context = context;
         this.members = members;
         this.prober = prober;
         this.isNeighbour = isNeighbour;
+        this.backoff = backoff;
     }
 
     /** A neighbour left or failed. */
@@ -79,12 +88,24 @@ final class MassFailureProbe {
         if (due) {
             begin(now);
         }
-        if (responses < REQUIRED_RESPONSES) {
+        if (responses >= REQUIRED_RESPONSES && !(small && backedOff)) {
+            return;
+        }
+        long pause = backoff.probeWaveMillis(startedAt, now);
+        backedOff = pause > 0;
+        if (now < waveAt + pause) {
+            schedule(WAVE_MILLIS);
+            return;
+        }
+        waveAt = now;
+        if (backedOff) {
+            dial(RepairBackoff.WAVE_SIZE);
+        } else {
             dial(waveSize);
             waveSize *= 2;
-            if (!pending.isEmpty()) {
-                schedule(WAVE_MILLIS);
-            }
+        }
+        if (!pending.isEmpty()) {
+            schedule(WAVE_MILLIS);
         }
     }
 

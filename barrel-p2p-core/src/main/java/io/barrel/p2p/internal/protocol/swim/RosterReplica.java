@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -55,8 +56,13 @@ public final class RosterReplica {
     private final MassFailureProbe massFailureProbe;
     private final PauseDetector.Watch pauses;
     private final LocalHealth health;
+    private final RepairBackoff backoff;
     private final LocalMembership local;
     private final Set<NodeId> neighbours = new HashSet<>();
+
+    /** The neighbours, or those that this node had when it left. */
+    private final Set<NodeId> rttPeers = new HashSet<>();
+
     private final BoundedMap<NodeId, Long> linkIncarnations = new BoundedMap<>(MAX_LINK_INCARNATIONS);
     private final long retractWindowMillis;
     private long now;
@@ -92,9 +98,11 @@ public final class RosterReplica {
         this.store = new MemberStore(context, replica, this::onChanged);
         this.members = new MemberViewUpdater(self.node(), context.view(), effects::emit);
         this.local = new LocalMembership(self, context, store, () -> !neighbours.isEmpty());
-        this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos);
+        this.backoff = new RepairBackoff(context.view()::countPresent, this::medianRttMillis);
+        this.suspicionProtocol =
+                new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos, backoff);
         this.prober = new Prober(context, this::present);
-        this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbours::contains);
+        this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbours::contains, backoff);
         this.pauses = pauses.watch(PauseDetector.PAUSE_MILLIS);
         this.health = pauses.health();
         this.retractWindowMillis = 2 * idleMillis;
@@ -108,6 +116,11 @@ public final class RosterReplica {
     /** The liveness of a member; null if it is unknown. */
     public @Nullable MemberLiveness liveness(NodeId node) {
         return context.view().liveness(node);
+    }
+
+    /** How far repair work backs off. */
+    public RepairBackoff backoff() {
+        return backoff;
     }
 
     /** Brings this replica up to date after a pause. */
@@ -242,6 +255,8 @@ public final class RosterReplica {
     public void onNeighbourUp(NodeId peer) {
         boolean wasIsolated = neighbours.isEmpty();
         neighbours.add(peer);
+        rttPeers.retainAll(neighbours);
+        rttPeers.add(peer);
         store.handle(new ReplicaInput.NeighbourUp(peer), now);
         local.announce(now);
         if (wasIsolated) {
@@ -252,6 +267,15 @@ public final class RosterReplica {
     /** Probes the members presumed dead while this node was isolated, before they are accused or shown alive again. */
     private void probePresumedDead() {
         members.presumedDead().forEach(node -> prober.enqueue(node, SuspicionReason.LINK_LOST));
+    }
+
+    private long medianRttMillis() {
+        long[] rtts = rttPeers.stream()
+                .mapToLong(context.links()::rttNanos)
+                .filter(rtt -> rtt > 0)
+                .sorted()
+                .toArray();
+        return rtts.length == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(rtts[rtts.length / 2]);
     }
 
     private long maxRttNanos() {
@@ -269,6 +293,7 @@ public final class RosterReplica {
         if (!local.isJoined()) {
             return;
         }
+        rttPeers.remove(peer);
         if (reason == DownReason.NODEDOWN && !context.links().isLinked(peer) && !isFormerIncarnation(peer)) {
             if (isHeldOff() && !portClosed) {
                 prober.enqueue(peer, SuspicionReason.LINK_LOST);

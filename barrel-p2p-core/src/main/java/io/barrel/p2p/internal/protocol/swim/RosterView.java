@@ -189,4 +189,9 @@ public final class RosterView implements Roster {
             }
         }
     }
+
+    /** How many members are alive or suspect, this node included. */
+    public int countPresent() {
+        return count(MemberStatus.ALIVE) + count(MemberStatus.SUSPECT);
+    }
 }

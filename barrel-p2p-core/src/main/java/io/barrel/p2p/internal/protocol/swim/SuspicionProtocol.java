@@ -31,12 +31,13 @@ final class SuspicionProtocol {
             MemberStore store,
             MemberViewUpdater members,
             BooleanSupplier isolated,
-            LongSupplier maxRttNanos) {
+            LongSupplier maxRttNanos,
+            RepairBackoff backoff) {
         this.context = context;
         this.store = store;
         this.members = members;
         this.isolated = isolated;
-        this.suspicions = new SuspicionTable(context, maxRttNanos, this::declareDead, this::withdraw);
+        this.suspicions = new SuspicionTable(context, maxRttNanos, backoff, this::declareDead, this::withdraw);
     }
 
     /** This process was paused, so refutations and vouches may be waiting to be read. */

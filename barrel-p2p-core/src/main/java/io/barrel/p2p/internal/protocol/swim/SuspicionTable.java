@@ -19,10 +19,14 @@ final class SuspicionTable {
     /** How many accusers of one suspicion are remembered: with three it is decided as fast as with any number. */
     static final int MAX_ACCUSERS = 16;
 
+    /** How often a suspicion is checked that lasts longer because responses are slow. */
+    private static final long BACKOFF_CHECK_MILLIS = 500;
+
     private final RosterContext context;
     private final SuspicionTimeouts timeouts;
     private final VouchTracker vouchTracker;
     private final LongSupplier maxRttNanos;
+    private final RepairBackoff backoff;
     /** Bounded by the number of members. None is removed early, because it would then never be decided. */
     private final Map<NodeId, OpenSuspicion> open = new LinkedHashMap<>();
 
@@ -37,12 +41,14 @@ final class SuspicionTable {
     SuspicionTable(
             RosterContext context,
             LongSupplier maxRttNanos,
+            RepairBackoff backoff,
             DeathListener deathListener,
             Consumer<OpenSuspicion> withdrawn) {
         this.context = context;
         this.timeouts = new SuspicionTimeouts(context.config());
         this.vouchTracker = new VouchTracker(context);
         this.maxRttNanos = maxRttNanos;
+        this.backoff = backoff;
         this.deathListener = deathListener;
         this.withdrawn = withdrawn;
     }
@@ -126,6 +132,8 @@ final class SuspicionTable {
         boolean accuser = suspicion.accusers().contains(context.self());
         if (now < deadline(suspicion)) {
             schedule(suspicion, now);
+        } else if (mayStillRefute(suspicion, accuser, now)) {
+            context.schedule(new RosterTimer.Suspicion(node), BACKOFF_CHECK_MILLIS);
         } else if (accuser
                 && !suspicion.isPortClosed()
                 && !suspicion.isFirstAccuser(context.self())
@@ -136,6 +144,11 @@ final class SuspicionTable {
             deathListener.onDead(suspicion.suspect().withPortClosed(suspicion.isPortClosed()), accuser, now);
         }
         return true;
+    }
+
+    /** Whether responses are so slow that a refutation may be on its way. A closed port is no matter of time. */
+    private boolean mayStillRefute(OpenSuspicion suspicion, boolean accuser, long now) {
+        return !suspicion.isPortClosed() && now - suspicion.since() < (accuser ? 1 : 2) * backoff.suspicionMillis(now);
     }
 
     /** A node vouches for a suspect. */

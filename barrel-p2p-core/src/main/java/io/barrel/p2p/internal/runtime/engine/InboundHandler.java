@@ -69,6 +69,16 @@ final class InboundHandler implements TransportListener {
     }
 
     @Override
+    public long minIdleMillis() {
+        return driver.minIdleMillis();
+    }
+
+    @Override
+    public boolean shedsHandshakes(int pending, long oldestMillis) {
+        return driver.shedsHandshakes(pending, oldestMillis);
+    }
+
+    @Override
     public void drained(Link link, int lane) {
         if (lane < Link.LANES) {
             feed.feed(new ExchangeInput.Drained(link.peer(), lane));

@@ -432,6 +432,21 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     @Override
+    public long minIdleMillis() {
+        long millis = machine.roster().backoff().idleMillis(loop.now());
+        if (millis > 0) {
+            // Not within this call, which a link or the link table is in the midst of.
+            loop.execute(() -> feed(new NodeInput.TimeoutExtended()));
+        }
+        return millis;
+    }
+
+    /** As {@link TransportListener#shedsHandshakes}. */
+    boolean shedsHandshakes(int pending, long oldestMillis) {
+        return machine.roster().backoff().shedsHandshakes(pending, oldestMillis, loop.now());
+    }
+
+    @Override
     public void linked(Peer peer) {
         watched.linked(peer.node());
         feed(new NodeInput.Linked(peer, view.incarnation(peer.node()), view.route(peer.node())));
@@ -743,7 +758,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         return allNodesListed || context.trust.size() == 0 ? ContactSearchResult.ALONE : ContactSearchResult.NO_CONTACT;
     }
 
-    private void onTimer(ProtocolTimer timer) {
+    private void onTimer(ProtocolTimer timer, long lateMillis) {
+        machine.roster().backoff().onTimer(lateMillis, loop.now());
         context.shared.statistics.count(timer);
         feed(new NodeInput.TimerFired(timer));
     }

@@ -258,6 +258,11 @@ final class ClaimGroup {
         }
     }
 
+    /** The nodes that have a claim, whatever their scope. */
+    Set<NodeId> owners() {
+        return claims.keySet();
+    }
+
     @Override
     public String toString() {
         return present.keySet() + " " + Arrays.toString(holders);

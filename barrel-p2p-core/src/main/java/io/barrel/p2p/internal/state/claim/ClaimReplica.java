@@ -27,9 +27,12 @@ import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates who holds the seats of groups (docs/contributing/protocol.md, Claims). Each participant broadcasts which
@@ -42,6 +45,12 @@ public final class ClaimReplica extends OwnedState {
 
     /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:claims";
+
+    /** The group in which the candidates of elections with a quorum announce themselves. Its seat is never taken. */
+    private static final String QUORUM_GROUP = "quorum:";
+
+    private static final ByteString QUORUM_CLAIM =
+            ClaimCodec.encode(new Claim(1, 0, false, false, 0, Map.of(), Map.of(), List.of(), false), Scope.NONE);
 
     /** The loop of a node that holds a seat runs this often, so that a pause is measured more exactly. */
     private static final long HOLDER_HEARTBEAT_MILLIS = 250;
@@ -82,6 +91,28 @@ public final class ClaimReplica extends OwnedState {
     /** Who holds which seats. Any thread. */
     public ClaimView view() {
         return view;
+    }
+
+    /** Whether this node has the seat of an election, or is about to. */
+    public boolean leads() {
+        return participations.leads();
+    }
+
+    /**
+     * Whether an election of the cluster may have a quorum. Visits all groups.
+     *
+     * @param isUnknown selects the nodes that may not announce a quorum, such as those of another release
+     */
+    public boolean mayHaveQuorum(Predicate<NodeId> isUnknown) {
+        ClaimGroup announced = groups.get(QUORUM_GROUP);
+        return participations.needsQuorum()
+                || (announced != null && !announced.present().isEmpty())
+                || groups.entrySet().stream()
+                        .filter(group -> LeaderEvents.isOfApplication(group.getKey())
+                                && participations.get(group.getKey()) == null)
+                        .flatMap(group -> group.getValue().owners().stream())
+                        .distinct()
+                        .anyMatch(isUnknown);
     }
 
     @Override
@@ -393,7 +424,13 @@ public final class ClaimReplica extends OwnedState {
         } else {
             participations.put(name, participation);
         }
-        String subject = scopes.subject(name);
+        publishIfChanged(scopes.subject(name), value);
+        if (participation.isElection() && hasCapacityFor(QUORUM_GROUP)) {
+            publishIfChanged(QUORUM_GROUP, participations.needsQuorum() ? QUORUM_CLAIM : null);
+        }
+    }
+
+    private void publishIfChanged(String subject, @Nullable ByteString value) {
         OwnedEntry published = entryOf(subject, ports().self());
         if (!Objects.equals(value, published == null ? null : published.value())) {
             publish(subject, value);

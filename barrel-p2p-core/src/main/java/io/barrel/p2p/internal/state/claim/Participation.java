@@ -89,6 +89,14 @@ final class Participation {
         return options.exclusive();
     }
 
+    boolean isElection() {
+        return options.placement() == Placement.FIRST;
+    }
+
+    boolean needsQuorum() {
+        return options.minimumCandidates() > 1;
+    }
+
     boolean awaitsLease() {
         return options.awaitsLease();
     }

@@ -27,6 +27,7 @@ final class Participations {
     }
 
     private final Map<String, Participation> all = new HashMap<>();
+    private final Set<String> withQuorum = new HashSet<>();
     private final DeadlineQueue<String> due = new DeadlineQueue<>(Comparator.naturalOrder());
     private final Map<Leasing, Set<String>> withSeats = new EnumMap<>(Leasing.class);
 
@@ -37,6 +38,15 @@ final class Participations {
 
     boolean isEmpty() {
         return all.isEmpty();
+    }
+
+    /** Whether this node has the seat of an election, or is about to. Visits all groups. */
+    boolean leads() {
+        return all.values().stream().anyMatch(participation -> participation.isElection() && participation.hasSeats());
+    }
+
+    boolean needsQuorum() {
+        return !withQuorum.isEmpty();
     }
 
     /** The names of the groups, in order. */
@@ -52,6 +62,9 @@ final class Participations {
     void put(String group, Participation participation) {
         unindex(group);
         all.put(group, participation);
+        if (participation.needsQuorum()) {
+            withQuorum.add(group);
+        }
         if (participation.due() != Long.MAX_VALUE) {
             due.add(group, participation.due());
         }
@@ -76,6 +89,7 @@ final class Participations {
 
     private void unindex(String group) {
         due.remove(group);
+        withQuorum.remove(group);
         withSeats.values().removeIf(groups -> groups.remove(group) && groups.isEmpty());
     }
 

@@ -13,7 +13,7 @@ class IdleDetectorFuzzTests {
         FuzzedRandom random = new FuzzedRandom(data);
         long now = random.nextLong();
         long received = random.nextLong();
-        IdleDetector liveness = new IdleDetector(1_000, now, received);
+        IdleDetector liveness = new IdleDetector(1_000, () -> 0, now, received);
         int silent = 0;
         int inTime = 0;
         int pauses = 0;

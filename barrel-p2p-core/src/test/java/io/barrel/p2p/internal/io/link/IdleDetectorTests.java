@@ -9,7 +9,7 @@ class IdleDetectorTests {
     private static final long IDLE = 1_000;
     private static final long TICK = 250;
 
-    private final IdleDetector liveness = new IdleDetector(IDLE, 0, 10);
+    private final IdleDetector liveness = new IdleDetector(IDLE, () -> 0, 0, 10);
 
     @Test
     void peerThatAnswersIsNeverLost() {
@@ -77,7 +77,7 @@ class IdleDetectorTests {
     @Test
     void clockMayWrapAround() {
         long now = Long.MAX_VALUE - 100;
-        IdleDetector wrapping = new IdleDetector(IDLE, now, 0);
+        IdleDetector wrapping = new IdleDetector(IDLE, () -> 0, now, 0);
         for (int tick = 1; tick < IdleDetector.TICKS_PER_TIMEOUT; tick++) {
             now += TICK;
             assertThat(wrapping.tick(now, 0)).isFalse();

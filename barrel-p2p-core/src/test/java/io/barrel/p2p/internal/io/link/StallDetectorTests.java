@@ -13,13 +13,14 @@ class StallDetectorTests {
     private static final long IDLE = 1_000;
     private static final long TICK = 250;
 
-    private final StallDetector detector = new StallDetector(IDLE);
+    private final StallDetector detector = new StallDetector(IDLE, () -> this.minIdleMillis);
     private final List<Action> advice = new ArrayList<>();
     private long now = 5_000;
     private long repeated;
     private long received;
     private long arrived;
     private boolean waits;
+    private long minIdleMillis;
 
     /** What happens in each tick. */
     private void ticks(int count, boolean repeats, boolean isReceiving, boolean answers, int arriving) {
@@ -48,6 +49,16 @@ class StallDetectorTests {
         assertThat(advice).contains(Action.SHRINK, Action.REPLACE);
         assertThat(advice.indexOf(Action.SHRINK)).isEqualTo(2);
         assertThat(advice.indexOf(Action.REPLACE)).isEqualTo(7);
+    }
+
+    @Test
+    void linkIsReplacedLaterWhileResponsesAreSlow() {
+        linkThatWorked();
+        minIdleMillis = 3 * IDLE;
+
+        ticks(30, true, true, true, 0);
+
+        assertThat(advice.indexOf(Action.REPLACE)).isEqualTo(15);
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,6 +59,10 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
     };
 
     volatile @Nullable Thread lastCaller;
+
+    volatile long minIdleMillis;
+    volatile boolean sheds;
+    final AtomicInteger expiredTimeouts = new AtomicInteger();
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Received(Link link, int protocol, byte[] payload) {}
@@ -240,6 +245,17 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
     @Override
     public void relay(Route route, ByteBuffer packet) {
         onRelay.accept(route, packet);
+    }
+
+    @Override
+    public long minIdleMillis() {
+        expiredTimeouts.incrementAndGet();
+        return minIdleMillis;
+    }
+
+    @Override
+    public boolean shedsHandshakes(int pending, long oldestMillis) {
+        return sheds;
     }
 
     @Override

@@ -18,6 +18,9 @@ final class HyParViewFixture {
 
     static final Peer SELF = peer("self");
 
+    /** How many members the roster has. */
+    int members;
+
     final List<Object> outputs = new ArrayList<>();
     final Map<NodeId, Long> rtts = new HashMap<>();
     final HyParView view;
@@ -35,6 +38,7 @@ final class HyParViewFixture {
                 random,
                 node -> rtts.getOrDefault(node, 0L),
                 banned -> false,
+                () -> members,
                 new RecordingEffects<>(outputs::add));
     }
 

@@ -48,6 +48,20 @@ class MassFailureProbeTests extends RosterFixture {
     }
 
     @Test
+    void throttledNodeSendsSmallWavesFarApart() {
+        self.handle(roster -> roster.backoff().onTimer(RepairBackoff.LATE_MILLIS, net.now));
+        lose(A, DownReason.GRACEFUL);
+        lose(B, DownReason.GRACEFUL);
+
+        millis(1);
+        dialled().forEach(member -> self.handle(roster -> roster.onProbeEnded(member, true)));
+        millis(1_300);
+        assertThat(dialled()).hasSize(2);
+        millis(150);
+        assertThat(dialled()).hasSize(4);
+    }
+
+    @Test
     void spacedOrDroppedNeighboursStartNoProbing() {
         lose(A, DownReason.GRACEFUL);
         millis(MassFailureProbe.LOSS_WINDOW_MILLIS + 1);

@@ -16,7 +16,9 @@ final class ConnectionCounters {
 
     private final Instant since;
     private long lastReceivedAt;
-    private long rttMillis;
+    private final boolean smoothed;
+    private double rttMillis = -1;
+    private double rttVariation;
     private long packetsSent;
     private long packetsReceived;
     private long bytesSent;
@@ -24,7 +26,9 @@ final class ConnectionCounters {
     private long framesSent;
     private long framesReceived;
 
-    ConnectionCounters(Instant since, long now) {
+    /** {@code smoothed} says whether the round-trip time is QUIC's estimate, or just the latest sample. */
+    ConnectionCounters(Instant since, long now, boolean smoothed) {
+        this.smoothed = smoothed;
         this.since = since;
         this.lastReceivedAt = now;
     }
@@ -40,8 +44,20 @@ final class ConnectionCounters {
         lastReceivedAt = now;
     }
 
-    void onRttSample(long rttMillis) {
-        this.rttMillis = rttMillis;
+    /** As RFC 9002, section 5.3. */
+    void onRttSample(long millis) {
+        boolean replaces = !smoothed || rttMillis < 0;
+        rttVariation = replaces ? millis / 2.0 : (3 * rttVariation + Math.abs(rttMillis - millis)) / 4;
+        rttMillis = replaces ? millis : (7 * rttMillis + millis) / 8;
+    }
+
+    private long rttMillis() {
+        return Math.max(0, Math.round(rttMillis));
+    }
+
+    /** After how many milliseconds a packet is overdue: RFC 9002, sections 6.2.1 and 6.2.2. */
+    long probeTimeoutMillis() {
+        return rttMillis < 0 ? 1_000 : Math.round(rttMillis + 4 * rttVariation) + 25;
     }
 
     void frameSent() {
@@ -62,7 +78,12 @@ final class ConnectionCounters {
 
     LinkStatistics statistics() {
         return new LinkStatistics(
-                since, TimeUnit.MILLISECONDS.toNanos(rttMillis), bytesSent, bytesReceived, framesSent, framesReceived);
+                since,
+                TimeUnit.MILLISECONDS.toNanos(rttMillis()),
+                bytesSent,
+                bytesReceived,
+                framesSent,
+                framesReceived);
     }
 
     /** The path to that peer. Nothing in memory limits the window or the size of packets. */
@@ -73,7 +94,7 @@ final class ConnectionCounters {
                 0,
                 List.of(),
                 since,
-                Duration.ofMillis(rttMillis),
+                Duration.ofMillis(rttMillis()),
                 0,
                 0,
                 packetsSent,

@@ -52,6 +52,7 @@ final class MemoryAuthentication extends HandshakeDriver {
 
     @Override
     protected void onEstablished(AuthenticatedPeer peer) {
+        connection.transport().process().charge(Cost.HANDSHAKE);
         MemoryLink link = new MemoryLink(connection, peer);
         connection.linked(link);
         if (connection.dialled()) {

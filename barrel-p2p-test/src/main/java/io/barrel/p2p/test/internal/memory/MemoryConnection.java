@@ -2,6 +2,7 @@ package io.barrel.p2p.test.internal.memory;
 
 import io.barrel.p2p.internal.base.framing.Limits;
 import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.LinkEnd;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.PeerAddress;
@@ -34,6 +35,7 @@ final class MemoryConnection {
     private final ReorderBuffer reorderBuffer = new ReorderBuffer(this::onMessage);
     private final ConnectionCounters traffic;
     private final byte[] certificate;
+    private final long openedAt;
 
     private @Nullable MemoryConnection other;
     private @Nullable MemoryAuthentication authentication;
@@ -53,10 +55,14 @@ final class MemoryConnection {
         this.transport = transport;
         this.remote = remote;
         this.dial = dial;
-        this.retransmitQueue = new RetransmitQueue(transport.loop(), this::transmit);
+        // Where packets wait for a processor, a fixed timeout would retransmit them all.
+        boolean adaptive = transport.process().hasProcessor();
         this.traffic = new ConnectionCounters(
-                transport.clock().instant(), transport.loop().now());
+                transport.clock().instant(), transport.loop().now(), adaptive);
+        this.retransmitQueue =
+                new RetransmitQueue(transport.loop(), this::transmit, adaptive ? traffic::probeTimeoutMillis : null);
         this.certificate = transport.certificate();
+        this.openedAt = transport.loop().now();
         transport.opened(this);
     }
 
@@ -95,6 +101,10 @@ final class MemoryConnection {
         return traffic;
     }
 
+    long ageMillis() {
+        return loop().now() - openedAt;
+    }
+
     boolean hasEnded() {
         return ended;
     }
@@ -116,9 +126,8 @@ final class MemoryConnection {
     void setPeer(MemoryConnection end) {
         other = end;
         checkIdle();
-        handshakeTimer = loop().schedule(
-                        this::onHandshakeTimeout,
-                        transport.config().handshakeTimeout().toMillis());
+        long millis = transport.config().handshakeTimeout().toMillis();
+        handshakeTimer = loop().schedule(() -> onHandshakeTimeout(millis), millis);
     }
 
     /** Both ends know each other, and authentication begins. */
@@ -141,8 +150,11 @@ final class MemoryConnection {
         authentication.start();
     }
 
-    private void onHandshakeTimeout() {
-        if (authentication != null) {
+    private void onHandshakeTimeout(long elapsed) {
+        long extension = DialRequest.extensionMillis(elapsed, transport.listener());
+        if (extension > 0) {
+            handshakeTimer = loop().schedule(() -> onHandshakeTimeout(elapsed + extension), extension);
+        } else if (authentication != null) {
             authentication.onTimeout();
         } else {
             close(CloseReason.AUTHENTICATION, "the connection was not established within the handshake timeout");

@@ -55,27 +55,27 @@ final class MemoryDial implements HandshakeDriver.DialHandle {
 
     void start() {
         for (long delay : INITIAL_PACKET_DELAYS) {
-            after(delay, this::sendInitial);
+            after(delay, () -> transport.sendInitial(connection, false));
         }
         if (request.racing()) {
             for (long delay : RACING) {
-                after(delay, this::sendInitial);
+                after(delay, () -> transport.sendInitial(connection, true));
             }
         }
-        after(
-                request.timeoutMillis(),
-                () -> abandon(new DialFailure(
-                        DialFailure.Kind.UNREACHABLE,
-                        null,
-                        "nothing answered within " + request.timeoutMillis() + " ms")));
+        after(request.timeoutMillis(), () -> onTimeout(request.timeoutMillis()));
+    }
+
+    private void onTimeout(long elapsed) {
+        long extension = DialRequest.extensionMillis(elapsed, transport.listener());
+        if (extension > 0) {
+            after(extension, () -> onTimeout(elapsed + extension));
+        } else {
+            abandon(new DialFailure(DialFailure.Kind.UNREACHABLE, null, "nothing answered within " + elapsed + " ms"));
+        }
     }
 
     private void after(long millis, Runnable task) {
         timers.add(transport.loop().schedule(task, millis));
-    }
-
-    private void sendInitial() {
-        transport.sendInitial(connection);
     }
 
     /** The other end answered. */

@@ -34,6 +34,7 @@ public final class MemoryHost implements TestHost {
     private SimulatedProcess process;
     private final MemoryStore store;
     private final Map<String, MemoryExecutor> diskThreads = new TreeMap<>();
+    private @Nullable Processor processor;
     private Duration clockAhead = Duration.ZERO;
 
     MemoryHost(MemoryNetwork network, PeerAddress address, MemoryStore store, SplittableRandom random) {
@@ -50,6 +51,12 @@ public final class MemoryHost implements TestHost {
     /** Sets the wall clock of this host that far ahead of the time of the network. */
     public void clockAhead(Duration ahead) {
         clockAhead = ahead;
+    }
+
+    /** Lets computing take time, which is free otherwise. To be called before the node starts. */
+    public void setProcessor(Processor processor) {
+        this.processor = processor;
+        process.setProcessor(processor);
     }
 
     @Override
@@ -86,6 +93,7 @@ public final class MemoryHost implements TestHost {
     @Override
     public void revive() {
         process = new SimulatedProcess(network.time());
+        process.setProcessor(processor);
     }
 
     @Override

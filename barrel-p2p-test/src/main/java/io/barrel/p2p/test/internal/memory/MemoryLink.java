@@ -133,7 +133,10 @@ final class MemoryLink extends AuthenticatedLink {
         } else if (liveness == null) {
             long idle = connection.transport().config().link().idleTimeout().toMillis();
             liveness = new IdleDetector(
-                    idle, connection.loop().now(), connection.traffic().packetsReceived());
+                    idle,
+                    connection.transport().listener()::minIdleMillis,
+                    connection.loop().now(),
+                    connection.traffic().packetsReceived());
             closedPort.start();
             ping();
             scheduleTick(liveness);
@@ -200,6 +203,7 @@ final class MemoryLink extends AuthenticatedLink {
         }
         if (message instanceof MemoryMessage.Payload payload) {
             connection.traffic().frameReceived();
+            connection.transport().process().charge(Cost.INPUT);
             // After a peer has violated the protocol, its messages are ignored.
             if (closeReason != CloseReason.PROTOCOL_ERROR) {
                 Frame frame = new Frame(payload.protocol(), payload.bytes().asReadOnlyBuffer());

@@ -39,7 +39,7 @@ final class MemoryLoop implements Loop {
         if (closed || process.isDead()) {
             throw new RejectedExecutionException("the loop is closed");
         }
-        VirtualTime.Task scheduled = process.after(delayMillis, () -> run(task));
+        VirtualTime.Task scheduled = process.afterOnLoop(delayMillis, () -> run(task));
         scheduled.loop = this;
         return scheduled::cancel;
     }
@@ -49,9 +49,9 @@ final class MemoryLoop implements Loop {
         return MemoryFuture.of(future, process.time());
     }
 
-    /** Runs a task that arrives from outside the loop. */
+    /** Handles a packet. */
     void arrive(Runnable task) {
-        process.run(() -> run(task));
+        process.receive(() -> run(task));
     }
 
     boolean isDead() {

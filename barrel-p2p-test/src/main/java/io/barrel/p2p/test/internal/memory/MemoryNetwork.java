@@ -1,12 +1,14 @@
 package io.barrel.p2p.test.internal.memory;
 
 import io.barrel.p2p.internal.io.link.ClosedPortDetector;
+import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ public final class MemoryNetwork {
     private final SplittableRandom random;
     private final Map<PeerAddress, MemoryTransport> bound = new HashMap<>();
     private final Set<HostPair> cuts = new HashSet<>();
+    private Consumer<DialRequest> dialObserver = dial -> {};
     private double loss;
     private long bytesSent;
     private boolean icmp;
@@ -95,6 +98,15 @@ public final class MemoryNetwork {
         return icmp ? new PortProbe(from, to) : null;
     }
 
+    /** Sets what is called, on the stack of the dialling node, for each dial. */
+    public void observeDials(Consumer<DialRequest> observer) {
+        dialObserver = observer;
+    }
+
+    void onDial(DialRequest dial) {
+        dialObserver.accept(dial);
+    }
+
     /** Ends every cut and the loss. */
     public void heal() {
         cuts.clear();
@@ -132,7 +144,7 @@ public final class MemoryNetwork {
         boolean lost = random.nextDouble() < loss;
         long latency = minLatency + random.nextLong(maxLatency - minLatency + 1);
         if (passes && !lost) {
-            time.after(latency, () -> arrive(to, packet));
+            time.after(from.process().remainingMillis() + latency, () -> arrive(to, packet));
         }
     }
 
@@ -158,6 +170,11 @@ public final class MemoryNetwork {
             boolean cut = cuts.contains(new HostPair(from, to)) || cuts.contains(new HostPair(to, from));
             if (random.nextDouble() >= loss && (cut ? cutsReject : !bound.containsKey(to))) {
                 time.after(minLatency + maxLatency, () -> refused = true);
+            }
+            MemoryTransport sender = bound.get(from);
+            MemoryTransport receiver = bound.get(to);
+            if (sender != null && sender.process().send(this) && receiver != null && !cut) {
+                receiver.memoryLoop().arrive(() -> receiver.process().charge(Cost.PACKET));
             }
         }
 

@@ -39,6 +39,7 @@ final class MemoryTransport implements Transport {
 
     private final MemoryNetwork network;
     private final MemoryHost host;
+    private final SimulatedProcess process;
     private final MemoryLoop loop;
     private final TransportConfig config;
     private final HandshakeReporter reports;
@@ -59,6 +60,7 @@ final class MemoryTransport implements Transport {
     MemoryTransport(MemoryNetwork network, MemoryHost host, SimulatedProcess process, TransportConfig config) {
         this.network = network;
         this.host = host;
+        this.process = process;
         this.loop = new MemoryLoop(process);
         this.config = config;
         this.reports =
@@ -98,6 +100,10 @@ final class MemoryTransport implements Transport {
 
     TransportListener listener() {
         return Objects.requireNonNull(listener, "not open");
+    }
+
+    SimulatedProcess process() {
+        return process;
     }
 
     MemoryLoop memoryLoop() {
@@ -146,6 +152,7 @@ final class MemoryTransport implements Transport {
             loop.execute(() -> listener().dialFailed(request, failure));
             return;
         }
+        network.onDial(request);
         MemoryDial dial = new MemoryDial(this, request);
         dials.add(dial);
         dial.start();
@@ -165,22 +172,27 @@ final class MemoryTransport implements Transport {
         dials.remove(dial);
     }
 
-    /** Sends the first packet of a connection, which is repeated because it may be lost. */
-    void sendInitial(MemoryConnection client) {
+    /**
+     * Sends the first packet of a connection, which is repeated because it may be lost.
+     *
+     * @param newAttempt whether it stands for a QUIC connection of its own, which costs both ends a TLS handshake
+     */
+    void sendInitial(MemoryConnection client, boolean newAttempt) {
         MemoryTransport server = network.at(client.remoteAddress());
         if (server != null && !client.isConnected()) {
-            send(server, INITIAL_PACKET_BYTES, () -> server.accept(client));
+            send(server, INITIAL_PACKET_BYTES, () -> server.accept(client, newAttempt));
         }
     }
 
-    private void accept(MemoryConnection client) {
+    private void accept(MemoryConnection client, boolean newAttempt) {
         received(INITIAL_PACKET_BYTES);
         if (listener == null || closing) {
             return;
         }
         MemoryConnection server = accepted.get(client);
+        boolean handshakes = newAttempt || server == null;
         if (server == null) {
-            if (pendingInbound() >= config.maxPendingHandshakes()) {
+            if (shedsHandshakes()) {
                 shed++;
                 return;
             }
@@ -189,18 +201,37 @@ final class MemoryTransport implements Transport {
             server.setPeer(client);
         }
         MemoryConnection answering = server;
-        send(client.transport(), INITIAL_PACKET_BYTES, () -> client.connected(answering));
+        chargeHandshake(handshakes);
+        send(client.transport(), INITIAL_PACKET_BYTES, () -> {
+            client.transport().chargeHandshake(handshakes);
+            client.connected(answering);
+        });
     }
 
-    private long pendingInbound() {
-        return open.stream()
+    private void chargeHandshake(boolean handshakes) {
+        if (handshakes) {
+            process.charge(Cost.HANDSHAKE);
+        }
+    }
+
+    private boolean shedsHandshakes() {
+        List<MemoryConnection> pending = open.stream()
                 .filter(connection -> !connection.dialled() && !connection.isLink())
-                .count();
+                .toList();
+        long oldestMillis = pending.isEmpty() ? 0 : pending.get(0).ageMillis();
+        return pending.size() >= config.maxPendingHandshakes()
+                || listener().shedsHandshakes(pending.size(), oldestMillis);
     }
 
     void send(MemoryTransport to, int bytes, Runnable packet) {
         bytesSent += bytes;
-        network.send(this, to, bytes, packet);
+        boolean ownDatagram = process.send(to);
+        network.send(this, to, bytes, () -> {
+            if (ownDatagram) {
+                to.process.charge(Cost.PACKET);
+            }
+            packet.run();
+        });
     }
 
     void received(int bytes) {

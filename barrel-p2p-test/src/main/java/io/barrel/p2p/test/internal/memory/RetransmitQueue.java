@@ -3,6 +3,8 @@ package io.barrel.p2p.test.internal.memory;
 import io.barrel.p2p.internal.io.link.Loop;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends messages and retransmits each until it is acknowledged. Confined to the loop. */
 final class RetransmitQueue {
@@ -14,7 +16,9 @@ final class RetransmitQueue {
 
     private final Loop loop;
     private final Carrier carrier;
+    private final @Nullable LongSupplier probeTimeout;
     private final Map<Long, Sent> unacknowledged = new HashMap<>();
+    private long largestAcknowledged = -1;
     private long next;
     private int bytes;
     private int controlBytes;
@@ -35,7 +39,9 @@ final class RetransmitQueue {
         }
     }
 
-    RetransmitQueue(Loop loop, Carrier carrier) {
+    /** {@code probeTimeout} gives milliseconds. Without it, each message is retransmitted after fixed times. */
+    RetransmitQueue(Loop loop, Carrier carrier, @Nullable LongSupplier probeTimeout) {
+        this.probeTimeout = probeTimeout;
         this.loop = loop;
         this.carrier = carrier;
     }
@@ -58,7 +64,24 @@ final class RetransmitQueue {
         Sent sent = new Sent(message);
         unacknowledged.put(number, sent);
         count(message, message.size());
-        transmit(number, sent, INITIAL_RETRANSMIT_MILLIS);
+        if (probeTimeout == null) {
+            transmit(number, sent, INITIAL_RETRANSMIT_MILLIS);
+        } else {
+            carrier.carry(number, message);
+            probeLater(number, sent, probeTimeout.getAsLong());
+        }
+    }
+
+    /** As in QUIC, a timeout retransmits only the first message in flight, and those that later ones have overtaken. */
+    private void probeLater(long number, Sent sent, long millis) {
+        sent.retransmitTimer = loop.schedule(
+                () -> {
+                    if (number <= largestAcknowledged + 1) {
+                        carrier.carry(number, sent.message);
+                    }
+                    probeLater(number, sent, 2 * millis);
+                },
+                millis);
     }
 
     private void transmit(long number, Sent sent, long retransmitAfter) {
@@ -68,6 +91,7 @@ final class RetransmitQueue {
     }
 
     void onAck(long number) {
+        largestAcknowledged = Math.max(largestAcknowledged, number);
         Sent sent = unacknowledged.remove(number);
         if (sent != null) {
             sent.retransmitTimer.cancel();

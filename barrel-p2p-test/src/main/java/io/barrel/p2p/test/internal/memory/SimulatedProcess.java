@@ -2,6 +2,7 @@ package io.barrel.p2p.test.internal.memory;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ final class SimulatedProcess {
 
     private final VirtualTime time;
     private final Deque<Runnable> deferred = new ArrayDeque<>();
+    private @Nullable Processor processor;
     private boolean paused;
     private volatile boolean dead;
 
@@ -26,6 +28,32 @@ final class SimulatedProcess {
         return time;
     }
 
+    /** From now on computing takes time. */
+    void setProcessor(@Nullable Processor processor) {
+        this.processor = processor;
+    }
+
+    /** Whether computing takes time. */
+    boolean hasProcessor() {
+        return processor != null;
+    }
+
+    void charge(Cost cost) {
+        if (processor != null) {
+            processor.charge(cost);
+        }
+    }
+
+    /** As {@link Processor#send}. */
+    boolean send(Object connection) {
+        return processor != null && processor.send(connection);
+    }
+
+    /** As {@link Processor#remainingMillis}. */
+    long remainingMillis() {
+        return processor == null ? 0 : processor.remainingMillis();
+    }
+
     boolean isDead() {
         return dead;
     }
@@ -33,6 +61,20 @@ final class SimulatedProcess {
     /** Runs a task after some milliseconds; later if the node is paused then, never if it is dead. */
     VirtualTime.Task after(long millis, Runnable task) {
         return time.after(millis, () -> run(task));
+    }
+
+    /** As {@link #after}, for a task of the loop: it also waits for the processor, and may be cancelled meanwhile. */
+    VirtualTime.Task afterOnLoop(long millis, Runnable task) {
+        return processor == null ? after(millis, task) : processor.after(millis, () -> run(task));
+    }
+
+    /** As {@link #run}, for a packet: it also waits for the processor. */
+    void receive(Runnable packet) {
+        if (processor == null) {
+            run(packet);
+        } else {
+            processor.receive(() -> run(packet));
+        }
     }
 
     /** Runs a task, as soon as the node is not paused. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,8 +22,8 @@ public final class VirtualTime {
     public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private volatile Thread owner = Thread.currentThread();
-    private final PriorityQueue<Task> tasks = new PriorityQueue<>(
-            Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.sequence));
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>((one, other) ->
+            one.due != other.due ? Long.compare(one.due, other.due) : Long.compare(one.sequence, other.sequence));
     private final Queue<Task> fromOtherThreads = new ConcurrentLinkedQueue<>();
     private volatile long now;
     private volatile long skipped;
@@ -49,6 +48,10 @@ public final class VirtualTime {
 
         void cancel() {
             cancelled = true;
+        }
+
+        boolean isCancelled() {
+            return cancelled;
         }
     }
 
@@ -110,6 +113,9 @@ public final class VirtualTime {
      */
     public boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
         requireOwnerThread();
+        if (owner instanceof Coroutine coroutine) {
+            return coroutine.await(condition, atMost);
+        }
         long end = now + atMost.toMillis();
         while (true) {
             drainOtherThreads();

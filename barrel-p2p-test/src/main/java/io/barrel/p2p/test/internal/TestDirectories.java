@@ -1,4 +1,4 @@
-package io.barrel.p2p.test;
+package io.barrel.p2p.test.internal;
 
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The data directories of a cluster: in memory if the platform supports that, because nodes wait for the disk with
  * every pin.
  */
-final class TestDirectories {
+public final class TestDirectories {
 
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -23,7 +23,8 @@ final class TestDirectories {
         this.base = base;
     }
 
-    static TestDirectories create() {
+    /** Creates the directory that holds the others. */
+    public static TestDirectories create() {
         String prefix = "barrel-p2p-test";
         try {
             return new TestDirectories(
@@ -35,17 +36,18 @@ final class TestDirectories {
         }
     }
 
-    Path of(NodeId node) {
+    /** The directory of a node, which the node creates. */
+    public Path of(NodeId node) {
         return base.resolve(node.value());
     }
 
     /** Deletes what one node wrote, if it wrote anything. */
-    void delete(NodeId node) {
+    public void delete(NodeId node) {
         delete(of(node));
     }
 
     /** Deletes everything. Does nothing the second time. */
-    void close() {
+    public void close() {
         delete(base);
     }
 

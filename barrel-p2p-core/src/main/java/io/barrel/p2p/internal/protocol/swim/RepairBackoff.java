@@ -1,0 +1,151 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Slows failure detection and repair down while a large cluster is overloaded, like the local health multiplier of
+ * Lifeguard (docs/contributing/protocol.md, section 8.9). Unlike there, only late timers and late responses count, and
+ * missing responses do not: so a mass failure or a network partition causes no backoff by itself. Times are monotonic
+ * milliseconds. On the loop.
+ */
+public final class RepairBackoff {
+
+    /** A cluster with up to this many members does not back off. */
+    static final int SMALL_CLUSTER = 16;
+
+    /** Responses are slow above this round-trip time. */
+    static final long SLOW_MILLIS = 250;
+
+    /** Longer response times count as this, so that a dial still ends before its proposal times out. */
+    static final long MAX_RESPONSE_MILLIS = 1_500;
+
+    /** Overload comes in bursts, so a response time is forgotten only gradually. */
+    static final long HALF_LIFE_MILLIS = 5_000;
+
+    /** A timer that is this late shows a lack of CPU time, well before a round-trip time can. */
+    static final long LATE_MILLIS = 40;
+
+    /** For how long a node counts as throttled after a late timer. */
+    static final long THROTTLED_MILLIS = 2_000;
+
+    /** The size of a wave of dials that backs off. */
+    public static final int WAVE_SIZE = 2;
+
+    /** A dial takes about this many round trips. */
+    static final int DIAL_ROUND_TRIPS = 5;
+
+    /** A link may be silent for this many response times. A dial or a refutation may take twice as long. */
+    static final int IDLE_ROUND_TRIPS = 8;
+
+    /** A node sheds no handshake while fewer are pending. */
+    static final int MIN_BACKLOG = 16;
+
+    /** Behind a handshake of this age, a new one would hardly be answered before its dial times out. */
+    static final long MAX_BACKLOG_MILLIS = 1_500;
+
+    /** Reading the round-trip times costs as much as a few packets. */
+    private static final long SAMPLE_MILLIS = 50;
+
+    /** Looking for a quorum visits all elections. */
+    private static final long QUORUM_CHECK_MILLIS = 1_000;
+
+    private final IntSupplier members;
+    private final LongSupplier medianRttMillis;
+    private BooleanSupplier mayHaveQuorum = () -> false;
+    private boolean hasQuorum;
+    private long quorumCheckedAt = Long.MIN_VALUE / 2;
+    private double peakMillis;
+    private long sampledAt = Long.MIN_VALUE / 2;
+    private long throttledUntil = Long.MIN_VALUE;
+
+    /**
+     * Creates a backoff that has seen no slow response.
+     *
+     * @param members how many members are present
+     * @param medianRttMillis the median round-trip time of the neighbours
+     */
+    RepairBackoff(IntSupplier members, LongSupplier medianRttMillis) {
+        this.members = members;
+        this.medianRttMillis = medianRttMillis;
+    }
+
+    /** Sets what says whether a leader may depend on this node to detect the loss of its quorum. */
+    public void setMayHaveQuorum(BooleanSupplier mayHaveQuorum) {
+        this.mayHaveQuorum = mayHaveQuorum;
+    }
+
+    /** A timer has fired that late. That alone extends no timeout, because a garbage collection looks the same. */
+    public void onTimer(long lateMillis, long now) {
+        if (lateMillis >= LATE_MILLIS) {
+            throttledUntil = now + THROTTLED_MILLIS;
+            sample(now);
+        }
+    }
+
+    /**
+     * The least time between two waves of dials; 0 unless they back off.
+     *
+     * @param begunAt when the work began that needs them. Late timers count only until round trips can show its load
+     */
+    public long waveMillis(long begunAt, long now) {
+        boolean throttled = now < Math.min(throttledUntil, begunAt + THROTTLED_MILLIS) && isLarge();
+        return DIAL_ROUND_TRIPS * Math.max(slowMillis(now), throttled ? SLOW_MILLIS : 0);
+    }
+
+    /** The least time between two pings of a node that has paused; 0 unless responses are slow. */
+    public long pingMillis(long now) {
+        return 2 * slowMillis(now);
+    }
+
+    /** As {@link #waveMillis}, for the probes of the failure detector. */
+    long probeWaveMillis(long begunAt, long now) {
+        return unlessQuorum(waveMillis(begunAt, now), now);
+    }
+
+    /** The least idle timeout of a link, and half of the least timeout of a dial; 0 unless responses are slow. */
+    public long idleMillis(long now) {
+        return unlessQuorum(IDLE_ROUND_TRIPS * slowMillis(now), now);
+    }
+
+    /** A leader counts the candidates that no node suspects, so no node may suspect later if there is a quorum. */
+    private long unlessQuorum(long millis, long now) {
+        if (millis > 0 && now - quorumCheckedAt >= QUORUM_CHECK_MILLIS) {
+            quorumCheckedAt = now;
+            hasQuorum = mayHaveQuorum.getAsBoolean();
+        }
+        return hasQuorum ? 0 : millis;
+    }
+
+    /** How long a suspicion lasts at least; 0 unless responses are slow. */
+    long suspicionMillis(long now) {
+        return 2 * IDLE_ROUND_TRIPS * slowMillis(now);
+    }
+
+    /** Whether to drop the first packet of a connection, given the inbound handshakes and the age of the oldest. */
+    public boolean shedsHandshakes(int pending, long oldestMillis, long now) {
+        return now < throttledUntil && pending >= MIN_BACKLOG && oldestMillis >= MAX_BACKLOG_MILLIS;
+    }
+
+    /** The response time if it is slow, and else 0. */
+    private long slowMillis(long now) {
+        sample(now);
+        return peakMillis > SLOW_MILLIS && isLarge() ? Math.min((long) peakMillis, MAX_RESPONSE_MILLIS) : 0;
+    }
+
+    /** Only a throttled node measures: to any other, a long round trip is a matter of distance. */
+    private void sample(long now) {
+        if (now - sampledAt >= SAMPLE_MILLIS) {
+            long rtt = now < throttledUntil && isLarge() ? medianRttMillis.getAsLong() : 0;
+            double decay = StrictMath.pow(0.5, (double) (now - sampledAt) / HALF_LIFE_MILLIS);
+            // The slowest responses count in full for one half-life.
+            peakMillis = Math.max(decay * peakMillis, (double) Math.min(rtt, 2 * MAX_RESPONSE_MILLIS));
+            sampledAt = now;
+        }
+    }
+
+    private boolean isLarge() {
+        return members.getAsInt() > SMALL_CLUSTER;
+    }
+}
