@@ -2,35 +2,28 @@ package io.barrel.p2p.benchmarks.limits;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.benchmarks.CommandServer;
 import io.barrel.p2p.benchmarks.Nodes;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.wire.NodeId;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A process with one node, which {@link NodeProcess} controls. It reads lines of an id, a command and its arguments,
- * and answers each with {@code answer} or {@code failure}, the id and a text. It reports runs and suspicions unasked.
- */
+/** A process with one node, which {@link NodeProcess} controls. It reports runs and suspicions unasked. */
 public final class LimitNode {
 
     /** How many writes may be unacknowledged. */
@@ -62,7 +55,8 @@ public final class LimitNode {
             BarrelP2p node = BarrelP2p.create(Nodes.configuration(name, Path.of(arguments[3]))
                     .contactNodes(List.of(arguments).subList(4, arguments.length))
                     .build());
-            new LimitNode(node, name, Kind.valueOf(arguments[0]), Integer.parseInt(arguments[1])).serve();
+            CommandServer.serve(
+                    new LimitNode(node, name, Kind.valueOf(arguments[0]), Integer.parseInt(arguments[1]))::answer);
         } catch (IOException | RuntimeException | LinkageError e) {
             log.error("The node has failed", e);
         } finally {
@@ -72,23 +66,6 @@ public final class LimitNode {
 
     static void reportRun(Occurrence run) {
         System.out.println("ran " + run.job() + " " + run.scheduledFor().toEpochMilli());
-    }
-
-    private void serve() throws IOException {
-        Executor commands = Executors.newCachedThreadPool();
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            List<String> words = List.of(line.split(" "));
-            commands.execute(() -> {
-                try {
-                    System.out.println(
-                            "answer " + words.get(0) + " " + answer(words.get(1), words.subList(2, words.size())));
-                } catch (InterruptedException | RuntimeException e) {
-                    log.error("{} has failed", words, e);
-                    System.out.println("failure " + words.get(0) + " " + e);
-                }
-            });
-        }
     }
 
     private Object answer(String command, List<String> arguments) throws InterruptedException {

@@ -1,18 +1,13 @@
 package io.barrel.p2p.benchmarks.limits;
 
-import io.barrel.p2p.benchmarks.Jvm;
+import io.barrel.p2p.benchmarks.CommandClient;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,51 +16,30 @@ import java.util.function.Consumer;
 /** The parent's side of a {@link LimitNode}. One thread asks, and each question has the timeout. */
 final class NodeProcess {
 
-    private final Map<String, CompletableFuture<String>> answers = new ConcurrentHashMap<>();
-    private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final String name;
-    private final Process process;
-    private final PrintStream commands;
+    private final CommandClient process;
     private final Duration timeout;
 
     private Usage lastReading = Usage.NONE;
-    private int questions;
 
     NodeProcess(String name, List<String> arguments, Path log, LimitSettings settings) throws IOException {
         this.name = name;
-        this.process = Jvm.of(LimitNode.class, settings.options(), arguments)
-                .redirectError(log.toFile())
-                .start();
-        this.commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        this.process = new CommandClient(LimitNode.class, settings.options(), arguments, log);
         this.timeout = settings.timeout();
     }
 
     /** Begins to read what the node prints, on a thread that ends with the process. */
     void listen(Ledger ledger, Consumer<String> onSuspected) {
-        Thread reader = new Thread(() -> {
-            try (var lines = process.inputReader(StandardCharsets.UTF_8).lines()) {
-                lines.forEach(line -> onLine(line, ledger, onSuspected));
-            } finally {
-                ended.completeExceptionally(new IOException("its process has ended"));
-            }
-        });
-        reader.setDaemon(true);
-        reader.start();
+        process.listen(line -> onLine(line, ledger, onSuspected));
     }
 
     private void onLine(String line, Ledger ledger, Consumer<String> onSuspected) {
         String[] words = line.split(" ", 3);
         switch (words[0]) {
-            case "answer" -> answer(words[1]).complete(words[2]);
-            case "failure" -> answer(words[1]).completeExceptionally(new IOException(words[2]));
             case "ran" -> ledger.onRun(this, Integer.parseInt(words[1]), Long.parseLong(words[2]));
             case "suspected" -> onSuspected.accept(words[1]);
             default -> System.err.println(name + ": " + line); // the JVM itself, as with -Xlog
         }
-    }
-
-    private CompletableFuture<String> answer(String id) {
-        return answers.computeIfAbsent(id, unused -> new CompletableFuture<>());
     }
 
     String name() {
@@ -109,10 +83,9 @@ final class NodeProcess {
         return advance(ask("leave", timeout));
     }
 
-    /** Sends SIGKILL. What the node has printed until then is still read, which {@link Process} would prevent. */
+    /** Sends SIGKILL. */
     void kill() {
-        process.toHandle().destroyForcibly();
-        process.onExit().join();
+        process.kill();
     }
 
     private Usage advance(String reading) {
@@ -122,11 +95,8 @@ final class NodeProcess {
     }
 
     private String ask(String command, Duration patience) throws Miss, InterruptedException {
-        String id = Integer.toString(++questions);
-        CompletableFuture<String> answer = answer(id).applyToEither(ended, text -> text);
-        commands.println(id + " " + command);
         try {
-            return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return process.ask(command).get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new Miss(name + " did not answer `" + command + "` in time", e);
         } catch (ExecutionException e) {
@@ -134,8 +104,6 @@ final class NodeProcess {
                     name + " failed at `" + command + "`: "
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     e);
-        } finally {
-            answers.remove(id);
         }
     }
 
