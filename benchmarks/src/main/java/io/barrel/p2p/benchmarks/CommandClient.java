@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -43,10 +44,14 @@ public final class CommandClient {
     private void onLine(String line, Consumer<String> others) {
         String[] words = line.split(" ", 3);
         switch (words[0]) {
-            case "answer" -> answers.remove(words[1]).complete(words[2]);
-            case "failure" -> answers.remove(words[1]).completeExceptionally(new IOException(words[2]));
+            case "answer" -> take(words[1]).complete(words[2]);
+            case "failure" -> take(words[1]).completeExceptionally(new IOException(words[2]));
             default -> others.accept(line);
         }
+    }
+
+    private CompletableFuture<String> take(String id) {
+        return Objects.requireNonNull(answers.remove(id), id);
     }
 
     /** Sends a command. The answer fails if the command does, or if the process ends. */

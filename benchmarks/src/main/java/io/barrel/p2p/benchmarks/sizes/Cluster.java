@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,10 +86,18 @@ final class Cluster implements AutoCloseable {
     /** Lets each of the nodes write an entry, and then begins to stop them gracefully. */
     void stop(List<String> names) {
         names.stream()
-                .map(name -> ask(live.get(name), "put " + name))
+                .map(name -> ask(hostOf(name), "put " + name))
                 .toList()
                 .forEach(key -> acknowledged.add(key.join()));
-        names.forEach(name -> pending.add(ask(live.remove(name), "stop " + name)));
+        for (String name : names) {
+            CommandClient host = hostOf(name);
+            live.remove(name);
+            pending.add(ask(host, "stop " + name));
+        }
+    }
+
+    private CommandClient hostOf(String name) {
+        return Objects.requireNonNull(live.get(name), name);
     }
 
     /** Sends SIGKILL to a process. */

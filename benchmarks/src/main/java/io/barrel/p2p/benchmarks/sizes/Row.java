@@ -13,9 +13,10 @@ import java.util.Locale;
  */
 record Row(int nodes, String event, double settledSeconds, Usage usage, int suspected, int markedDead, long lacking) {
 
-    static final String HEADER =
-            "| Nodes | Event | Settled, s | CPU s | Handshakes | Suspected | Marked dead | Lacking entries |\n"
-                    + "|---|---|---|---|---|---|---|---|\n";
+    static final String HEADER = """
+            | Nodes | Event | Settled, s | CPU s | Handshakes | Suspected | Marked dead | Lacking entries |
+            |---|---|---|---|---|---|---|---|
+            """;
 
     boolean isSettled() {
         return Double.isFinite(settledSeconds);
