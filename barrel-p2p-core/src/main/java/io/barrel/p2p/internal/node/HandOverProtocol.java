@@ -34,7 +34,7 @@ final class HandOverProtocol {
     /** How many candidates are dialled at once. */
     private static final int MAX_CONCURRENT_DIALS = 16;
 
-    /** A dial that takes longer than this, as in an overload, no longer counts towards that limit. */
+    /** For how many milliseconds a dial counts towards {@link #MAX_CONCURRENT_DIALS}. */
     private static final long DIAL_MILLIS = 3_000;
 
     /** How many contacts are asked at most. */

@@ -13,37 +13,37 @@ import java.util.function.LongSupplier;
 public final class RepairBackoff {
 
     /** A cluster with up to this many members does not back off. */
-    static final int SMALL_CLUSTER = 16;
+    private static final int SMALL_CLUSTER = 16;
 
     /** Responses are slow above this round-trip time. */
-    static final long SLOW_MILLIS = 250;
+    private static final long SLOW_MILLIS = 250;
 
     /** Longer response times count as this, so that a dial still ends before its proposal times out. */
-    static final long MAX_RESPONSE_MILLIS = 1_500;
+    private static final long MAX_RESPONSE_MILLIS = 1_500;
 
     /** Overload comes in bursts, so a response time is forgotten only gradually. */
-    static final long HALF_LIFE_MILLIS = 5_000;
+    private static final long HALF_LIFE_MILLIS = 5_000;
 
     /** A timer that is this late shows a lack of CPU time, well before a round-trip time can. */
     static final long LATE_MILLIS = 40;
 
     /** For how long a node counts as throttled after a late timer. */
-    static final long THROTTLED_MILLIS = 2_000;
+    private static final long THROTTLED_MILLIS = 2_000;
 
     /** The size of a wave of dials that backs off. */
     public static final int WAVE_SIZE = 2;
 
     /** A dial takes about this many round trips. */
-    static final int DIAL_ROUND_TRIPS = 5;
+    private static final int DIAL_ROUND_TRIPS = 5;
 
     /** A link may be silent for this many response times. A dial or a refutation may take twice as long. */
-    static final int IDLE_ROUND_TRIPS = 8;
+    private static final int IDLE_ROUND_TRIPS = 8;
 
     /** A node sheds no handshake while fewer are pending. */
-    static final int MIN_BACKLOG = 16;
+    private static final int MIN_BACKLOG = 16;
 
     /** Behind a handshake of this age, a new one would hardly be answered before its dial times out. */
-    static final long MAX_BACKLOG_MILLIS = 1_500;
+    private static final long MAX_BACKLOG_MILLIS = 1_500;
 
     /** Reading the round-trip times costs as much as a few packets. */
     private static final long SAMPLE_MILLIS = 50;

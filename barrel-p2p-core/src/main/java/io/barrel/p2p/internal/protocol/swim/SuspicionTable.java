@@ -146,7 +146,7 @@ final class SuspicionTable {
         return true;
     }
 
-    /** Whether responses are so slow that a refutation may be on its way. A closed port is no matter of time. */
+    /** Whether the suspicion is extended because responses are slow. That of a closed port is never extended. */
     private boolean mayStillRefute(OpenSuspicion suspicion, boolean accuser, long now) {
         return !suspicion.isPortClosed() && now - suspicion.since() < (accuser ? 1 : 2) * backoff.suspicionMillis(now);
     }

@@ -435,7 +435,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     public long minIdleMillis() {
         long millis = machine.roster().backoff().idleMillis(loop.now());
         if (millis > 0) {
-            // Not within this call, which a link or the link table is in the midst of.
+            // In a task of its own, because links and the link table are not re-entrant.
             loop.execute(() -> feed(new NodeInput.TimeoutExtended()));
         }
         return millis;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test.internal.memory;
 
-/** What takes CPU time in a node that has a {@link Processor}. The costs are calibrated on real nodes. */
+/** What takes CPU time in a node that has a {@link Processor}. The costs are estimates from real nodes. */
 enum Cost {
 
     /** A thread wakes up, with cold caches. A busy node does not pay this. */
