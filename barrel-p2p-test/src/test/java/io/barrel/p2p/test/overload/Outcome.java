@@ -22,7 +22,7 @@ record Outcome(
         Map<DialCause, Integer> dials) {
 
     /** A cluster counts as settled only if it stays so for this long. */
-    private static final long CALM_MILLIS = 3_000;
+    static final long CALM_MILLIS = 3_000;
 
     /** Lets an event happen, and then time pass until the cluster has settled or the limit is reached. */
     static Outcome of(ThrottledCluster cluster, Runnable event, Duration limit) {

@@ -37,18 +37,25 @@ class OverloadSimTests {
     }
 
     @Test
-    void joinTakesAtMostTwelveDials() {
+    void joinsAndLeavesTakeFewDials() {
         try (ThrottledCluster cluster = ThrottledCluster.ofPods(60, SEED)) {
             cluster.fill();
             cluster.advance(Duration.ofSeconds(30));
 
-            Outcome outcome = Outcome.of(cluster, () -> cluster.start(10, Duration.ofSeconds(2)), LIMIT);
+            Outcome joins = Outcome.of(cluster, () -> cluster.start(10, Duration.ofSeconds(2)), LIMIT);
+            Outcome leaves = Outcome.of(cluster, () -> stopOneByOne(cluster, 10), LIMIT);
 
-            assertThat(outcome.dials(DialCause.SEED)
-                            + outcome.dials(DialCause.WALK)
-                            + outcome.dials(DialCause.PROMOTION))
-                    .as("%s", outcome)
+            assertThat(joins.dials(DialCause.SEED) + joins.dials(DialCause.WALK) + joins.dials(DialCause.PROMOTION))
+                    .as("%s", joins)
                     .isBetween(10 * 6, 10 * 12);
+            assertThat(leaves.dials(DialCause.PROMOTION)).as("%s", leaves).isBetween(10 * 3, 10 * 25);
+        }
+    }
+
+    private static void stopOneByOne(ThrottledCluster cluster, int count) {
+        for (int i = 0; i < count; i++) {
+            cluster.stop(cluster.live().subList(10, 11));
+            cluster.advance(Duration.ofSeconds(2));
         }
     }
 

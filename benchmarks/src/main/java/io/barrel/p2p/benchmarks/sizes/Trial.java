@@ -49,9 +49,9 @@ final class Trial {
         }
     }
 
-    /** Reports a minute of rest, and remembers its cost. */
+    /** Reports a minute of rest, and remembers its cost. Rest begins when the unused links of the start have closed. */
     private boolean measureRest() throws InterruptedException {
-        Thread.sleep(settings.aftermath().toMillis());
+        Thread.sleep(settings.aftermath().multipliedBy(6).toMillis());
         long begin = System.nanoTime();
         Usage before = cluster.usage();
         Thread.sleep(settings.aftermath().multipliedBy(4).toMillis());

@@ -26,7 +26,6 @@ final class EdgeProtocol {
     private final PeerViews views;
     private final ContactSearch contacts;
     private final ActiveView active;
-    private final PassiveView passive;
     private final ProximityOptimizer optimizer;
     private final EdgeRequests requests;
 
@@ -40,7 +39,6 @@ final class EdgeProtocol {
         this.views = views;
         this.contacts = contacts;
         this.active = views.active();
-        this.passive = views.passive();
         this.optimizer = optimizer;
         this.requests = requests;
     }
@@ -142,7 +140,7 @@ final class EdgeProtocol {
             requests.joinInstead(by, now);
             return;
         }
-        passive.recordRefusal(by.node(), now);
+        requests.onRefused(local, now);
         if (local.cause() == Cause.JOIN) {
             contacts.onEnded(now);
         }

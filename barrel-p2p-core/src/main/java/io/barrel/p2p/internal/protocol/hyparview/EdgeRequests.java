@@ -30,6 +30,7 @@ final class EdgeRequests {
     private final ActiveView active;
     private final ProximityOptimizer optimizer;
     private final EdgeProposals proposals;
+    private final PromotionBackoff backoff;
     private OptionalLong highPriorityAt = OptionalLong.empty();
 
     EdgeRequests(MembershipContext context, PeerViews views, ContactSearch contacts, ProximityOptimizer optimizer) {
@@ -39,6 +40,7 @@ final class EdgeRequests {
         this.active = views.active();
         this.optimizer = optimizer;
         this.proposals = new EdgeProposals(context.config());
+        this.backoff = new PromotionBackoff(context);
     }
 
     /** Our proposal to a peer that has no reply yet. */
@@ -115,7 +117,8 @@ final class EdgeRequests {
         } else if (highPriorityAt.isEmpty()) {
             highPriorityAt = OptionalLong.of(now + context.jittered(HIGH_PRIORITY_AFTER_MILLIS));
         }
-        while (canPromote()) {
+        backoff.setNeighbours(active.size());
+        while (now >= backoffEnd() && canPromote()) {
             Peer candidate = candidate(now);
             if (candidate == null) {
                 return;
@@ -126,7 +129,20 @@ final class EdgeRequests {
 
     /** When the backoff of a promotable passive peer ends; {@link Long#MAX_VALUE} if that would change nothing. */
     long nextPromotion() {
-        return canPromote() ? views.passive().nextUsable(active.isEmpty()) : Long.MAX_VALUE;
+        return canPromote() ? Math.max(backoffEnd(), views.passive().nextUsable(active.isEmpty())) : Long.MAX_VALUE;
+    }
+
+    /** A request with high priority is not delayed. */
+    private long backoffEnd() {
+        return Math.min(backoff.until(), highPriorityAt.orElse(Long.MAX_VALUE));
+    }
+
+    /** A peer has refused that proposal. */
+    void onRefused(Proposal local, long now) {
+        views.passive().recordRefusal(local.node(), now);
+        if (local.cause() == Cause.PROMOTION) {
+            backoff.onRefused(now);
+        }
     }
 
     private boolean canPromote() {
@@ -203,7 +219,7 @@ final class EdgeRequests {
 
     /** A node whose edge was split keeps the slot for the new node while it dials that. */
     private boolean promisesSlot(Proposal proposal) {
-        return proposal.isSent() || (proposal.cause() == Cause.WALK && context.splitsEdges());
+        return proposal.isSent() || (proposal.cause() == Cause.WALK && context.isSparse());
     }
 
     /**
@@ -212,7 +228,7 @@ final class EdgeRequests {
      */
     boolean splitsEdge(Proposal proposal) {
         NodeId introducer = proposal.introducer();
-        return introducer != null && active.contains(introducer) && context.splitsEdges();
+        return introducer != null && active.contains(introducer) && context.isSparse();
     }
 
     /** The peer refused the proposal, and is also our contact: asks to join through it. */

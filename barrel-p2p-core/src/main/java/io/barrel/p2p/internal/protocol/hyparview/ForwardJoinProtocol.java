@@ -29,7 +29,7 @@ final class ForwardJoinProtocol {
         int activeSize = context.config().activeSize();
         views.active().all().stream()
                 .filter(peer -> !peer.node().equals(joiner.node()))
-                .limit(context.splitsEdges() ? Math.max(1, activeSize / 2 - 1) : activeSize)
+                .limit(context.isSparse() ? Math.max(1, activeSize / 2 - 1) : activeSize)
                 .forEach(peer -> forward(peer, joiner, context.config().arwl()));
     }
 

@@ -33,11 +33,11 @@ record MembershipContext(
     private static final int SMALL_CLUSTER = 16;
 
     /**
-     * Whether a walk ends by splitting an edge: both its ends become neighbours of the new node. Otherwise one of them
-     * would dial full peers until it finds a free slot. With large views, too many of the few walks would end at a
-     * neighbour of the new node.
+     * Whether a node has links to only a small part of the cluster, so that a search for a free slot takes many dials.
+     * A walk then ends by splitting an edge: both its ends become neighbours of the new node. With large views, too
+     * many of the few walks would end at a neighbour of the new node.
      */
-    boolean splitsEdges() {
+    boolean isSparse() {
         return config.activeSize() <= SMALL_CLUSTER / 2 && members.getAsInt() > SMALL_CLUSTER;
     }
 

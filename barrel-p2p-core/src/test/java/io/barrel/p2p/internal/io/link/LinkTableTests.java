@@ -181,6 +181,19 @@ class LinkTableTests {
     }
 
     @Test
+    void redialMakesOneAttemptWhileResponsesAreSlow() {
+        LinkTable table = tableOf(SMALL);
+        FakeLink link = dialled(1, LARGE);
+        table.linkUp(link, null);
+        table.watch(LARGE, true);
+        recorder.minIdleMillis = 4_000;
+
+        table.linkDown(link, LOST);
+
+        assertThat(recorder.dials).extracting(DialRequest::racing).containsExactly(false);
+    }
+
+    @Test
     void redialIsBoundedHoweverLongARoundTripSeemedToTake() {
         LinkTable table = tableOf(SMALL);
         for (long[] rttAndBound : new long[][] {{0, 500}, {50, 500}, {200, 1_000}, {1_600, 3_000}}) {
@@ -455,6 +468,13 @@ class LinkTableTests {
         private final List<DialRequest> dials = new ArrayList<>();
         /** Incarnations from there on are from the future. */
         private long future = Long.MAX_VALUE;
+
+        private long minIdleMillis;
+
+        @Override
+        public long minIdleMillis() {
+            return minIdleMillis;
+        }
 
         @Override
         public int compareIncarnations(long incarnation, long other) {
