@@ -62,6 +62,17 @@ class MassFailureProbeTests extends RosterFixture {
     }
 
     @Test
+    void throttlingAloneDelaysNoProbeAfterAFailure() {
+        self.handle(roster -> roster.backoff().onTimer(RepairBackoff.LATE_MILLIS, net.now));
+        lose(A, DownReason.NODEDOWN);
+        lose(B, DownReason.GRACEFUL);
+
+        millis(1 + MassFailureProbe.WAVE_MILLIS);
+
+        assertThat(dialled()).hasSize(3 * MassFailureProbe.FIRST_WAVE);
+    }
+
+    @Test
     void spacedOrDroppedNeighboursStartNoProbing() {
         lose(A, DownReason.GRACEFUL);
         millis(MassFailureProbe.LOSS_WINDOW_MILLIS + 1);
