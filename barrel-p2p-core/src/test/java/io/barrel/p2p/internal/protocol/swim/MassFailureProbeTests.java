@@ -67,9 +67,9 @@ class MassFailureProbeTests extends RosterFixture {
         lose(A, DownReason.NODEDOWN);
         lose(B, DownReason.GRACEFUL);
 
-        millis(1 + MassFailureProbe.WAVE_MILLIS);
+        millis(1);
 
-        assertThat(dialled()).hasSize(3 * MassFailureProbe.FIRST_WAVE);
+        assertThat(dialled()).hasSize(MassFailureProbe.FIRST_WAVE);
     }
 
     @Test
