@@ -14,16 +14,15 @@ class OverloadSimTests {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Test
-    void throttledClusterSettlesAfterAQuarterStopsOrIsKilled() {
+    void quarterOfThrottledNodesStopsOrIsKilledAndNoOtherIsMarkedDead() {
         try (ThrottledCluster cluster = ThrottledCluster.ofPods(60, SEED)) {
             cluster.fill();
+            for (Event event : new Event[] {Event.STOP, Event.KILL}) {
+                Outcome outcome = event.measure(cluster, 0.02, LIMIT);
 
-            Outcome stop = Event.STOP.measure(cluster, 0.02, LIMIT);
-            Outcome kill = Event.KILL.measure(cluster, 0.02, LIMIT);
-
-            assertThat(stop.isSettled()).as("%s", stop).isTrue();
-            assertThat(stop.markedDead()).as("%s", stop).isZero();
-            assertThat(kill.isSettled()).as("%s", kill).isTrue();
+                assertThat(outcome.isSettled()).as("%s: %s", event, outcome).isTrue();
+                assertThat(outcome.markedDead()).as("%s: %s", event, outcome).isZero();
+            }
         }
     }
 

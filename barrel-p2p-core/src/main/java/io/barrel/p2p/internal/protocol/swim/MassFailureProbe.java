@@ -51,7 +51,6 @@ final class MassFailureProbe {
     private final Set<NodeId> pending = new HashSet<>();
     private long startedAt = -MIN_INTERVAL_MILLIS;
     private long waveAt = Long.MIN_VALUE;
-    private long failedAt = Long.MIN_VALUE;
     private boolean due;
     private boolean small;
     private boolean backedOff;
@@ -72,10 +71,7 @@ final class MassFailureProbe {
     }
 
     /** A neighbour left or failed. */
-    void onNeighbourLost(boolean failed, boolean last, long now) {
-        if (failed) {
-            failedAt = now;
-        }
+    void onNeighbourLost(boolean last, long now) {
         losses.add(now);
         losses.removeIf(lostAt -> now - lostAt > LOSS_WINDOW_MILLIS);
         if ((last || losses.size() >= LOSS_THRESHOLD) && !due) {
@@ -95,7 +91,7 @@ final class MassFailureProbe {
         if (responses >= REQUIRED_RESPONSES && !(small && backedOff)) {
             return;
         }
-        long pause = backoff.probeWaveMillis(failedAt >= startedAt - LOSS_WINDOW_MILLIS, startedAt, now);
+        long pause = backoff.probeWaveMillis(startedAt, now);
         backedOff = pause > 0;
         if (now < waveAt + pause) {
             schedule(WAVE_MILLIS);

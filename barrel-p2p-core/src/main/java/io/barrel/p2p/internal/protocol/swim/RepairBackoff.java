@@ -99,13 +99,9 @@ public final class RepairBackoff {
         return 2 * slowMillis(now);
     }
 
-    /**
-     * As {@link #waveMillis}, for the probes of the failure detector.
-     *
-     * @param afterFailure whether a neighbour has failed. A failover may then wait, so late timers alone do not count
-     */
-    long probeWaveMillis(boolean afterFailure, long begunAt, long now) {
-        return unlessQuorum(afterFailure ? DIAL_ROUND_TRIPS * slowMillis(now) : waveMillis(begunAt, now), now);
+    /** As {@link #waveMillis}, for the probes of the failure detector. */
+    long probeWaveMillis(long begunAt, long now) {
+        return unlessQuorum(waveMillis(begunAt, now), now);
     }
 
     /** The least idle timeout of a link, and half of the least timeout of a dial; 0 unless responses are slow. */

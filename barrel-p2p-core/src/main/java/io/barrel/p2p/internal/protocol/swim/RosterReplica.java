@@ -302,7 +302,7 @@ public final class RosterReplica {
             }
         }
         if (reason == DownReason.NODEDOWN || reason == DownReason.GRACEFUL) {
-            massFailureProbe.onNeighbourLost(reason == DownReason.NODEDOWN, neighbours.isEmpty(), now);
+            massFailureProbe.onNeighbourLost(neighbours.isEmpty(), now);
         }
         if (neighbours.isEmpty()) {
             local.onLastNeighbourLost();

@@ -62,17 +62,6 @@ class MassFailureProbeTests extends RosterFixture {
     }
 
     @Test
-    void throttlingAloneDelaysNoProbeAfterAFailure() {
-        self.handle(roster -> roster.backoff().onTimer(RepairBackoff.LATE_MILLIS, net.now));
-        lose(A, DownReason.NODEDOWN);
-        lose(B, DownReason.GRACEFUL);
-
-        millis(1);
-
-        assertThat(dialled()).hasSize(MassFailureProbe.FIRST_WAVE);
-    }
-
-    @Test
     void spacedOrDroppedNeighboursStartNoProbing() {
         lose(A, DownReason.GRACEFUL);
         millis(MassFailureProbe.LOSS_WINDOW_MILLIS + 1);

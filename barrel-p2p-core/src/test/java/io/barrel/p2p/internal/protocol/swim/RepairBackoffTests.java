@@ -16,7 +16,7 @@ class RepairBackoffTests {
         rtt = 400;
         backoff.onTimer(40, 0);
 
-        assertThat(backoff.probeWaveMillis(true, 0, 0)).isEqualTo(2_000);
+        assertThat(backoff.probeWaveMillis(0, 0)).isEqualTo(2_000);
         assertThat(backoff.pingMillis(0)).isEqualTo(800);
         assertThat(backoff.idleMillis(0)).isEqualTo(3_200);
         assertThat(backoff.suspicionMillis(0)).isEqualTo(6_400);
@@ -79,7 +79,7 @@ class RepairBackoffTests {
         rtt = 400;
         backoff.onTimer(40, 0);
 
-        assertThat(backoff.probeWaveMillis(false, 0, 0)).isZero();
+        assertThat(backoff.probeWaveMillis(0, 0)).isZero();
         assertThat(backoff.waveMillis(0, 0)).isEqualTo(2_000);
         assertThat(backoff.idleMillis(0)).isZero();
         assertThat(backoff.suspicionMillis(0)).isEqualTo(6_400);
