@@ -76,6 +76,11 @@ final class Cluster implements AutoCloseable {
         return name;
     }
 
+    /** How many nodes are live. */
+    int size() {
+        return live.size();
+    }
+
     /** The live nodes of a process. */
     List<String> nodesOf(int host) {
         return live.keySet().stream()

@@ -22,7 +22,8 @@ final class Trial {
     private final SizeSettings settings;
     private final Consumer<Row> rows;
 
-    private Usage restPerSecond = Usage.NONE;
+    /** What one node uses in a second of rest. */
+    private Usage rest = Usage.NONE;
 
     Trial(Cluster cluster, int size, SizeSettings settings, Consumer<Row> rows) {
         this.cluster = cluster;
@@ -55,21 +56,23 @@ final class Trial {
         long begin = System.nanoTime();
         Usage before = cluster.usage();
         Thread.sleep(settings.aftermath().multipliedBy(4).toMillis());
-        restPerSecond = cluster.usage().minus(before).times(1 / secondsSince(begin));
-        return report("a minute of rest", awaitSettled(), restPerSecond.times(60));
+        rest = cluster.usage().minus(before).times(1 / (size * secondsSince(begin)));
+        return report("a minute of rest", awaitSettled(), rest.times(size * 60));
     }
 
-    /** Reports the mean cost of an event, and its longest time to settle. */
+    /** Reports the longest time to settle after an event, and its mean cost beyond the rest of the live nodes. */
     private boolean measure(String name, int repetitions, Event event) throws InterruptedException {
-        long begin = System.nanoTime();
         Usage before = cluster.usage();
         double longest = 0;
+        double nodeSeconds = 0;
         for (int i = 0; i < repetitions && Double.isFinite(longest); i++) {
+            long begin = System.nanoTime();
             event.happen();
             longest = Math.max(longest, awaitSettled());
             Thread.sleep(settings.aftermath().toMillis());
+            nodeSeconds += cluster.size() * secondsSince(begin);
         }
-        Usage used = cluster.usage().minus(before).minus(restPerSecond.times(secondsSince(begin)));
+        Usage used = cluster.usage().minus(before).minus(rest.times(nodeSeconds));
         return report(name, longest, used.times(1.0 / repetitions));
     }
 
