@@ -26,6 +26,8 @@
         <bench.output>${project.build.directory}/bench/pair.md</bench.output>
         <bench.kinds/>
         <bench.sizes>0.1,1</bench.sizes>
+        <bench.nodes>25,50,100</bench.nodes>
+        <bench.gap>500</bench.gap>
         <bench.timeout>300</bench.timeout>
         <bench.options/>
         <!-- The same, for the programs in the package load. -->
@@ -210,6 +212,8 @@
                                         <argument>-Dbench.share=${bench.share}</argument>
                                         <argument>-Dbench.kinds=${bench.kinds}</argument>
                                         <argument>-Dbench.sizes=${bench.sizes}</argument>
+                                        <argument>-Dbench.nodes=${bench.nodes}</argument>
+                                        <argument>-Dbench.gap=${bench.gap}</argument>
                                         <argument>-Dbench.timeout=${bench.timeout}</argument>
                                         <argument>-Dbench.options=${bench.options}</argument>
                                         <argument>-Dload.heap=${load.heap}</argument>

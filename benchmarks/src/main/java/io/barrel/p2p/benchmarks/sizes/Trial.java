@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 /** Takes one cluster through the events, and ends early if it does not settle after one. */
 final class Trial {
 
-    private static final Duration START_GAP = Duration.ofMillis(500);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     /** An event, which returns when its cause has ended. */
@@ -46,7 +45,7 @@ final class Trial {
     private void startAll() throws InterruptedException {
         for (int i = 0; i < size; i++) {
             cluster.start();
-            Thread.sleep(START_GAP.toMillis());
+            Thread.sleep(settings.startGap().toMillis());
         }
     }
 

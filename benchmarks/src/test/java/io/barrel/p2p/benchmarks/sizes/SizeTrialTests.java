@@ -19,7 +19,11 @@ class SizeTrialTests {
     @Test
     void smallClusterSettlesAfterEachEvent(@TempDir Path logs) throws IOException, InterruptedException {
         SizeSettings settings = new SizeSettings(
-                1, Duration.ofMillis(100), Timeouts.LONG_AWAIT_TIMEOUT, List.of("-XX:TieredStopAtLevel=1"));
+                Duration.ofMillis(500),
+                1,
+                Duration.ofMillis(100),
+                Timeouts.LONG_AWAIT_TIMEOUT,
+                List.of("-XX:TieredStopAtLevel=1"));
         List<Row> rows = new ArrayList<>();
 
         try (Cluster cluster = new Cluster(settings.options(), logs)) {
