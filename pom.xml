@@ -48,7 +48,7 @@
         <!-- The version of all modules. -->
         <revision>0.1.0-SNAPSHOT</revision>
         <!-- Counts releases, because the first ones share a version. Nodes report both, as version+number. -->
-        <release.number>8</release.number>
+        <release.number>9</release.number>
         <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
         <owner.name/>
         <owner.email/>
@@ -538,6 +538,20 @@
                                 <oldVersion>
                                     <file>
                                         <path>${maven.multiModuleProjectDirectory}/src/released/a748a56/api/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
+                        <execution>
+                            <id>api-of-d4555cd</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/src/released/d4555cd/api/${project.artifactId}.jar</path>
                                     </file>
                                 </oldVersion>
                             </configuration>

@@ -49,7 +49,7 @@ take_manifests() {
         git -C "$PROJECT" archive "$1" 'deploy/kubernetes*' | tar x || fail "the history lacks $1"
     fi
     case $CHOICE@$1 in
-        database@ | database@43d6d32 | database@a748a56) MANIFESTS=deploy/kubernetes-database ;;
+        database@ | database@43d6d32 | database@a748a56 | database@d4555cd) MANIFESTS=deploy/kubernetes-database ;;
         volumes@*) MANIFESTS=deploy/kubernetes ;;
         *) MANIFESTS=deploy/kubernetes-deployment ;;
     esac

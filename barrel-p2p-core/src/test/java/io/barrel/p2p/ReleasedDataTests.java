@@ -429,6 +429,46 @@ class ReleasedDataTests {
         }
     }
 
+    /** The nodes stopped on 2027-01-04 at 05:36 UTC. */
+    @Nested
+    class OfD4555cd extends WithDistantRetries {
+
+        private static final Keys KEYS = new Keys(
+                "5148ec3a8eff578422c3b792f435464153f6d9ca8c0288e5f2771e83bfdddf99",
+                "2957e95393952491c271a3f3a1c1342b44f45e4e34ba2c256c1bcfbf3454e21e",
+                "03ae9880ec31b82af6323871307fbc5f97cfea192ef9113b6e38ea20d98234b3",
+                "425b06b0336da14cf1b1f0b6541c43835a862eca4e97e1dad04307044835dcfd");
+
+        OfD4555cd() {
+            super(
+                    Release.V_D4555CD,
+                    KEYS,
+                    "2027-01-04T05:35:36.455Z",
+                    "2027-01-04T05:35:45Z",
+                    "2027-01-04T05:35:51.177Z");
+        }
+
+        @Override
+        String nextKey() {
+            return "6a3397d169e6216f01ffc36aa315a2ef20d57c8a475cf81b8e355009cdca8d83";
+        }
+
+        @Override
+        String resetFile() {
+            return "reset-20270104T053630Z.db";
+        }
+
+        @Override
+        Instant letterIsDue() {
+            return Instant.parse("2027-01-11T05:37:05.333Z");
+        }
+
+        @Override
+        Instant sweepIsDue() {
+            return Instant.parse("2027-01-11T05:37:07.653Z");
+        }
+    }
+
     /**
      * In one more directory, a reminder and a job have failed once, with a backoff of a week. The handlers of these
      * tests have the default backoff.

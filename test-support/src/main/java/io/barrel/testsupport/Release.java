@@ -25,10 +25,11 @@ public enum Release {
     V_3BBCB1F("3bbcb1f"),
     V_673E330("673e330"),
     V_43D6D32("43d6d32"),
-    V_A748A56("a748a56");
+    V_A748A56("a748a56"),
+    V_D4555CD("d4555cd");
 
     /** The only one whose nodes can be in a cluster with current ones, and whose core and starter are kept. */
-    public static final Release PREVIOUS = V_A748A56;
+    public static final Release PREVIOUS = V_D4555CD;
 
     private final String id;
 

@@ -32,7 +32,7 @@ class ReleasedApiTests {
     private static final String NOT_DOCUMENTED = "io/barrel/p2p/replica/ReplicaEntry.class";
 
     @ParameterizedTest
-    @ValueSource(strings = {"99ba390", "e3651f1", "1538250", "3bbcb1f", "673e330", "43d6d32", "a748a56"})
+    @ValueSource(strings = {"99ba390", "e3651f1", "1538250", "3bbcb1f", "673e330", "43d6d32", "a748a56", "d4555cd"})
     void constantsAndAnnotationsAreAsTheyWere(String release) throws IOException {
         Facts released = new Facts();
         Facts today = new Facts();

@@ -150,6 +150,14 @@ class ReleasedTablesIT {
     }
 
     @Nested
+    class OfD4555cd extends WithAnEmptyDisk {
+
+        OfD4555cd() {
+            super(Release.V_D4555CD, LocalDate.parse("2027-01-04"), 117_901_958_199_967_744L);
+        }
+    }
+
+    @Nested
     class WithADirectoryOf3bbcb1f extends WithADirectory {
 
         WithADirectoryOf3bbcb1f() {
@@ -186,6 +194,14 @@ class ReleasedTablesIT {
 
         WithADirectoryOfA748a56() {
             super(Release.V_A748A56, LocalDate.parse("2027-01-02"), "set-aside-20270102T114627Z_2.db");
+        }
+    }
+
+    @Nested
+    class WithADirectoryOfD4555cd extends WithADirectory {
+
+        WithADirectoryOfD4555cd() {
+            super(Release.V_D4555CD, LocalDate.parse("2027-01-04"), "set-aside-20270104T053754Z.db");
         }
     }
 
