@@ -170,6 +170,7 @@ class ClusterTests extends LocalNodesTest {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void eightExplicitJoinsStayWithinTheBound() {
         LocalNode hub = start("hub");
         for (int i = 0; i < 8; i++) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Maps and reminders as JSON Lines, out of real nodes and into them. */
 @Tag("long")
+@Tag("extended")
 class ExportTests extends BackupsTest {
 
     private static final Reminder LATER = Reminder.in(Duration.ofDays(1));

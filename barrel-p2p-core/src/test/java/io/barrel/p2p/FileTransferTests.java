@@ -259,6 +259,7 @@ class FileTransferTests extends LocalNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void senderLearnsThatTheDirectoryCannotBeCreated() throws IOException {
         directory = Files.createFile(directory.resolve("no directory"));
         accept(LENGTH, received::add);
@@ -324,6 +325,7 @@ class FileTransferTests extends LocalNodesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stalled", "other"})
+    @Tag("extended")
     void stalledFileDoesNotBlockOneWithEqualContent(String name) throws IOException, NoSuchAlgorithmException {
         Queue<String> handled = new ConcurrentLinkedQueue<>();
         accept(LENGTH, file -> handled.add(file.name()));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The job meters that the alerts in deploy/ rely on. */
 @Tag("long")
+@Tag("extended")
 class JobMetersTests extends LocalNodesTest {
 
     private final MeterRegistry registry = new SimpleMeterRegistry();

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Elections among nodes on loopback. */
 @Tag("long")
+@Tag("extended")
 class LeaderElectionTests extends LocalNodesTest {
 
     private static final String ROLLUP = "rollup";

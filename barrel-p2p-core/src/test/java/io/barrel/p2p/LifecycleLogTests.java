@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a node logs during a rolling restart of five, and when it finds no contact: all that matters, on one screen. */
 @Tag("long")
+@Tag("extended")
 class LifecycleLogTests extends LocalNodesTest {
 
     private static final int SCREEN = 40;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a node reports that is bound to a loopback address, and whose seed node is silent. */
 @Tag("long")
+@Tag("extended")
 class LoopbackBindingTests extends LocalNodesTest {
 
     @Test

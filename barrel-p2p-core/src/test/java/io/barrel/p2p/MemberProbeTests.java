@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A real node carries out the probes of its roster. */
 @Tag("long")
+@Tag("extended")
 class MemberProbeTests extends LocalNodesTest {
 
     private static final int NODES = 5;

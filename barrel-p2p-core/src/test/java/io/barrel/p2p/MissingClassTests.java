@@ -44,6 +44,7 @@ class MissingClassTests extends LocalNodesTest {
                 "io.barrel.p2p.internal.node.NodeFrames"
             })
     @Tag("long")
+    @Tag("extended")
     void classThatOnlyALinkNeedsStopsTheNode(String hidden) throws Exception {
         LocalNode other = start("other");
         try (Hiding loader = new Hiding(hidden);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("extended")
 class PathsTests extends LocalNodesTest {
 
     private static <T> T get(CompletionStage<T> stage) {

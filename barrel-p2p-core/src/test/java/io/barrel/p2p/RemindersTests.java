@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reminders on nodes on loopback. */
 @Tag("long")
+@Tag("extended")
 class RemindersTests extends LocalNodesTest {
 
     private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(40);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Requests of many threads at once, over real QUIC on loopback; {@link MillionRequests} in small. */
 @Tag("long")
+@Tag("extended")
 class RequestLoadTests {
 
     /** A multiple of the threads. */

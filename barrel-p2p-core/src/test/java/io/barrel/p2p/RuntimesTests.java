@@ -26,6 +26,7 @@ import org.sqlite.SQLiteJDBCLoader;
 
 /** A node runs wherever it can, or names the true cause. Native libraries load once, so each start is a process. */
 @Tag("long")
+@Tag("extended")
 @EnabledOnOs(OS.LINUX)
 class RuntimesTests {
 

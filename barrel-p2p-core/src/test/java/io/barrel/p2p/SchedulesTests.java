@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Jobs on nodes on loopback. */
 @Tag("long")
+@Tag("extended")
 class SchedulesTests extends LocalNodesTest {
 
     private static final Recurrence EACH_SECOND = Recurrence.every(Duration.ofSeconds(1));

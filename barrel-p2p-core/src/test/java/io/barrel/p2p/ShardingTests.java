@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Partitions among nodes on loopback. */
 @Tag("long")
+@Tag("extended")
 class ShardingTests extends LocalNodesTest {
 
     private static final int PARTITIONS = 16;

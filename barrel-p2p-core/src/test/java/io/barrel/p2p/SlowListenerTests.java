@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Callbacks that block on real threads: whom they delay, and how a stop ends them. */
 @Tag("long")
+@Tag("extended")
 class SlowListenerTests extends LocalNodesTest {
 
     private static final int PARTITIONS = 32;

@@ -38,6 +38,7 @@ class CertificateRotationTests {
     }
 
     @Test
+    @Tag("extended")
     void nodeRotatesByItselfInTime() {
         try (InMemoryCluster cluster = TestCluster.builder(2)
                 .configure((node, index) -> node.link(CALM)

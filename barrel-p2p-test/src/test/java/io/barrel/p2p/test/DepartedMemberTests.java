@@ -25,6 +25,7 @@ class DepartedMemberTests {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void fiftiethReplacementCostsAsMuchAsThoseAfterTheFirstTen(@TempDir Path data) {
         try (Rollouts rollouts = new Rollouts(data)) {
             rollouts.round(Rollouts.ROUND);

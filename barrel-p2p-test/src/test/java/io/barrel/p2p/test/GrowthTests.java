@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * work at ten times the size, and a failure names that method.
  */
 @Tag("long")
+@Tag("extended")
 class GrowthTests {
 
     private static final int FACTOR = 10;

@@ -185,6 +185,7 @@ class InMemoryClusterTests {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void sameSeedGivesTheSameRunAndAnotherSeedAnother() {
         List<ClusterEvent> first = eventfulRun(42);
 
@@ -388,6 +389,7 @@ class InMemoryClusterTests {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void thirtyNodesBecomeOneOverlay() {
         try (InMemoryCluster cluster = cluster(30)) {
             cluster.awaitConnected();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Much is sent one way, and half of the receiver's feedback is lost. */
 @Tag("long")
+@Tag("extended")
 @Tag("real-nodes")
 class LossyReturnTests {
 

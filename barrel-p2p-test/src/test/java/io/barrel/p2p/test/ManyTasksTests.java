@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** So many jobs and topics that each change of the members takes several batches of reviews. */
 @Tag("long")
+@Tag("extended")
 class ManyTasksTests {
 
     private static final int JOBS = 2 * ReviewQueue.BATCH + 1;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that are written, the jobs that run and the time until the node is synchronized.
  */
 @Tag("long")
+@Tag("extended")
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4})
 class RegisteredStartTests {

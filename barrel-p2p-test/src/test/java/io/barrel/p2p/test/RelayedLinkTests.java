@@ -121,6 +121,7 @@ class RelayedLinkTests {
     }
 
     @Test
+    @Tag("extended")
     void relayedLinkIsRenewedOverRelaysWhenTheCertificateIsRotated() {
         RelayConfig calm = new RelayConfig(256, Duration.ofMinutes(1), 32);
         try (QuicCluster cluster = cluster(3, calm)) {
@@ -172,6 +173,7 @@ class RelayedLinkTests {
     }
 
     @Test
+    @Tag("extended")
     void messagesOverRelaysComeOnceAndInOrder() {
         try (QuicCluster cluster = cluster(3, QUICK)) {
             TestNode one = cluster.node(1);
@@ -202,6 +204,7 @@ class RelayedLinkTests {
     }
 
     @Test
+    @Tag("extended")
     void relayedCastsToOneNodeAreBounded() throws InterruptedException {
         RelayConfig four = new RelayConfig(256, Duration.ofMinutes(1), 4);
         try (QuicCluster cluster = cluster(3, four)) {
@@ -235,6 +238,7 @@ class RelayedLinkTests {
     }
 
     @Test
+    @Tag("extended")
     void nodeThatNobodyReachesIsUnreachable() {
         try (QuicCluster cluster = cluster(3, QUICK)) {
             TestNode one = cluster.node(1);

@@ -262,6 +262,7 @@ class ReminderSimTests {
     }
 
     @Test
+    @Tag("extended")
     void nodeThatWasAwayDoesNotResurrectFinishedReminders() {
         handleAll();
         schedule(50, Duration.ofMinutes(10));

@@ -235,6 +235,7 @@ class RestoreTests {
     }
 
     @Test
+    @Tag("extended")
     void importStopsAtTheLimitInBytesButForRemovals() throws IOException {
         MemoryConfig little = MemoryConfig.builder().dataPercent(5).build();
         try (InMemoryCluster cluster = TestCluster.builder(1)

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** Five nodes that call each other all the time rotate their keys, one after another. */
 @Tag("long")
+@Tag("extended")
 @Tag("real-nodes")
 class RotationUnderLoadTests {
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Full nodes with small heaps under virtual time: what becomes of tombstones and expired values when room is short. */
 @Tag("long")
+@Tag("extended")
 class TombstoneCapacityTests {
 
     /** For 600 kB of data. About 300 tombstones fit into their own part, and 1,350 more into that of the data. */

@@ -1,6 +1,7 @@
 package io.barrel.p2p.replacement;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The smallest form of {@link Replacements}. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no SIGTERM")
+@Tag("extended")
 class ReplacementIT {
 
     @Test

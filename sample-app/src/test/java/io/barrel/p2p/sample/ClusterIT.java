@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ class ClusterIT {
 
     @Test
     @Requires(HostFeature.PROC_FILE_SYSTEM)
+    @Tag("extended")
     void everyNodeSeesTheOthersThroughOneUdpPort() {
         List<NodeProcess> three = List.of(
                 nodes.startOnAnyPort(Nodes.STEADY),
@@ -85,6 +87,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("extended")
     void stoppedNodeLeavesFirstAndAnswersItsLastRequestAfterwards() throws Exception {
         NodeProcess a = nodes.startOnAnyPort(Nodes.STEADY);
         NodeProcess b = nodes.startOnAnyPort(Nodes.STEADY);

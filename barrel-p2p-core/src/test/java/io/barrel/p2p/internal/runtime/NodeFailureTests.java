@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node in whose own work an unexpected error occurs. */
 @Tag("long")
+@Tag("extended")
 class NodeFailureTests extends LocalNodesTest {
 
     private final ByzantineRuntime runtime = new ByzantineRuntime();

@@ -26,6 +26,7 @@ import org.springframework.context.event.EventListener;
 
 /** A replicated state publishes its own event to the application, which no other class needs to know. */
 @Tag("long")
+@Tag("extended")
 class CustomEventTests {
 
     private static final Tide TIDE = new Tide("high");

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The experiment of {@link BroadcastDelayEvidenceTests} in small. */
 @Tag("long")
+@Tag("extended")
 class BroadcastDelayTests {
 
     @ParameterizedTest(name = "{0} nodes, {1} broadcasts {2} ms apart, rolling update: {3}")

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The experiments of {@link PlumtreeEvidenceTests} in small. */
 @Tag("long")
+@Tag("extended")
 class PlumtreeShapeTests {
 
     private static final int NODES = 300;

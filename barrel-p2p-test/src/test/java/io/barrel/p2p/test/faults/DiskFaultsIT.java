@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Three processes write to a map while the disk of the first one fails, for a while or permanently. Prints the results
  * that the writers get (benchmarks/evidence/store.md), and checks that nothing is missing that was stored.
  */
+@Tag("extended")
 class DiskFaultsIT {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);

@@ -11,10 +11,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a cluster of which each process is killed at the same moment, repeatedly: what it had on disk. */
+@Tag("extended")
 class RestartOfAllIT {
 
     /** The profile pre-release sets five. */

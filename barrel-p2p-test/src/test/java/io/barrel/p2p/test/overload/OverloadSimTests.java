@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters whose nodes are short of CPU time recover by themselves. */
 @Tag("long")
+@Tag("extended")
 class OverloadSimTests {
 
     private static final long SEED = Long.getLong("sim.seed", 1);

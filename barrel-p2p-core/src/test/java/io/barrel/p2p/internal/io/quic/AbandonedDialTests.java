@@ -27,6 +27,7 @@ class AbandonedDialTests {
      * report a failed authentication.
      */
     @Test
+    @Tag("extended")
     void dialAbandonedInTheMidstOfTheQuicHandshakeLeavesTheLoopAliveAndThePeerInformed() {
         AtomicBoolean busy = new AtomicBoolean(true);
         starve(busy);

@@ -114,6 +114,7 @@ class InboundPeerAddressTests {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 6, 8})
     @Tag("long")
+    @Tag("extended")
     void peerMayMoveWhileItIsAuthenticated(int packet) {
         CompletableFuture<UdpRelay> relay = new CompletableFuture<>();
         try (TransportTestNode a = TransportTestNode.start("a");

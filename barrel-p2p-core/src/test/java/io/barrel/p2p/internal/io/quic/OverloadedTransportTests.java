@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The transport asks its listener before a timeout ends something, and before it accepts a connection. */
 @Tag("long")
+@Tag("extended")
 class OverloadedTransportTests {
 
     private static final long HOUR_MILLIS = 3_600_000;

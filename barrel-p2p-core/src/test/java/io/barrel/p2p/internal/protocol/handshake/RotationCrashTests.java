@@ -202,6 +202,7 @@ class RotationCrashTests {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void aPowerFailureDuringARotationLeavesTheOldOrTheNewPair(Rotation rotation) throws IOException {
         losePowerAtEachStep(rotation, 2);
     }
@@ -284,6 +285,7 @@ class RotationCrashTests {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void aStepThatFailsOnceLeavesTheOldPairInFilesAndMemory(Rotation rotation) throws IOException {
         int failed = 0;
         int committed = 0;

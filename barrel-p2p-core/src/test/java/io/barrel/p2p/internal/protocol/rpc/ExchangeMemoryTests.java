@@ -29,6 +29,7 @@ class ExchangeMemoryTests {
 
     @Property(tries = 50)
     @Tag("long")
+    @Tag("extended")
     void allMemoryIsReleasedAfterPeersDisconnectMidway(Inputs inputs) {
         long seed = inputs.nextLong();
         ExchangeNet storm = new ExchangeNet(seed);
@@ -106,6 +107,7 @@ class ExchangeMemoryTests {
     /** Six senders, each to two addresses, bring twice as much as there is memory for. */
     @Property(tries = 10)
     @Tag("long")
+    @Tag("extended")
     void messagesWithoutMemoryWaitInOrder(Inputs inputs) {
         long seed = inputs.nextLong();
         ExchangeNet crowd = new ExchangeNet(seed);

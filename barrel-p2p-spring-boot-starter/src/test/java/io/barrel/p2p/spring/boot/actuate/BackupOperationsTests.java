@@ -73,6 +73,7 @@ class BackupOperationsTests {
 
     @ParameterizedTest
     @CsvSource({"SERVLET, management.server.port=0", "REACTIVE, server.port=0"})
+    @Tag("extended")
     void linesOfAnySizeAreImportedAndExported(WebApplicationType type, String port)
             throws IOException, InterruptedException {
         String value = "Gr\u00fc\u00dfe \"\\\n\u2028 \ud83d\ude00" + "x".repeat(1_000);

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 
 /** The console takes each answer of a node for one, and nothing else. */
+@Tag("extended")
 class ConsoleAnswersIT extends InBrowserTest {
 
     private static final String SUCCESS = "success";

@@ -208,6 +208,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void problemLeadsToItsRowWhoseAddressCanBeOpenedAgain() {
         page().follow("job_failing", "settlement");
         awaitPage(() -> assertThat(page().openRows()).containsExactly("settlement"));
@@ -243,6 +244,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void drawingFollowsANodeThatComesAndLeaves() {
         NodeApplication fourth = application("four", WebApplicationType.NONE);
         awaitPage(() -> assertThat(page().nodes()).contains("orders@four").hasSize(4));
@@ -283,6 +285,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void eventsAppearAsTheyHappenWithoutAWordLost() {
         assertThat(browser().strings("return [...document.querySelectorAll('[role=log]')].map(e => e.ariaLabel)"))
                 .containsExactly("Events, newest first");
@@ -394,6 +397,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void partitionWhoseListenerThrowsIsShownAsFailed() {
         ShardListener throwing = new Idle() {
             @Override
@@ -417,6 +421,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void keysOfAMapAreListedWithoutTheirValuesAndEdited() {
         ReplicatedMap<String, String> flags = second().maps().map("shop/flags", MapFormat.TEXT, MapFormat.TEXT);
         flags.put("beta", "secret");
@@ -478,6 +483,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void jobsAreShownWithTheirRunsAndTheirLastFailure() {
         page().show("jobs");
         awaitPage(() -> assertThat(page().rows("jobs", JOBS))
@@ -517,6 +523,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void jobIsRunAndInterrupted() {
         List<String> happened = new CopyOnWriteArrayList<>();
         second().schedules()
@@ -542,6 +549,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void reminderIsFoundOnALaterPageOrByItsNameAndFiredOrCancelled() {
         page().show("jobs");
         page().openRow("reminders", UNPAID);
@@ -602,6 +610,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    @Tag("extended")
     void openStreamsAndTheirProgressAreShown() {
         NodeApplication second = applications.get(1);
         second.node().streams().accept(MARKUP, StreamHandler.asynchronous(stream -> {}));

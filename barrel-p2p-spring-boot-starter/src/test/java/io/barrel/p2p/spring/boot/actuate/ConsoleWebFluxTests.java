@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.boot.WebApplicationType;
 
 @Tag("long")
+@Tag("extended")
 class ConsoleWebFluxTests extends ConsoleContract {
 
     ConsoleWebFluxTests() {

@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Names that paths and queries mangle, on a real node. */
 @Tag("long")
+@Tag("extended")
 class EndpointNamesTests {
 
     private static final List<String> FRAGMENTS = List.of(

@@ -18,6 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Applications in one cluster that each have an election called "cleanup". */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
+@Tag("extended")
 class NameConflictTests {
 
     private static final String CONFLICT = """

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.boot.WebApplicationType;
 
 @Tag("long")
+@Tag("extended")
 class P2pEndpointWebFluxTests extends P2pEndpointContract {
 
     P2pEndpointWebFluxTests() {

@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Import;
 
 /** Real applications that are put together in other ways than most. */
 @Tag("long")
+@Tag("extended")
 class BesideOthersTests {
 
     @TempDir

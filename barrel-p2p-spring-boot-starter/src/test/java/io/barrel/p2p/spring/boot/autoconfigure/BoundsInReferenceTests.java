@@ -26,6 +26,7 @@ import org.springframework.util.unit.DataSize;
 
 /** A node accepts each property at the bounds that docs/reference/configuration.md gives, and refuses it beyond. */
 @Tag("long")
+@Tag("extended")
 class BoundsInReferenceTests {
 
     private static final Path REFERENCE = Path.of("../docs/reference/configuration.md");

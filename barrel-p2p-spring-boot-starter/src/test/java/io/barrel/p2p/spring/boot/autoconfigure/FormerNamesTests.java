@@ -37,6 +37,7 @@ import org.springframework.util.ClassUtils;
 /** Each name of a released auto-configuration can be excluded, imported and ordered against. No bean is created. */
 @SuppressWarnings("deprecation")
 @Tag("long")
+@Tag("extended")
 class FormerNamesTests {
 
     private static final String STARTER = "io.barrel.p2p.spring.boot.";

@@ -41,6 +41,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** Every property in every wrong spelling, from each kind of source: it is bound, or named with the right spelling. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
+@Tag("extended")
 class MisspelledPropertiesTests {
 
     private static final String PREFIX = "barrel.p2p.";

@@ -39,6 +39,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** What the switch needs, and what the start says if that is missing. */
 @Tag("long")
+@Tag("extended")
 class P2pJdbcAutoConfigurationTests {
 
     private final DataSource memory = new DriverManagerDataSource(TestDatabase.H2.newDatabase());

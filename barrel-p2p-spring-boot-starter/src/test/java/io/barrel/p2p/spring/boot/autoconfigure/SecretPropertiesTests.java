@@ -31,6 +31,7 @@ import org.springframework.mock.env.MockEnvironment;
 /** However a cookie is written, no part of it is in the log, an exception or a failure analysis. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
+@Tag("extended")
 class SecretPropertiesTests {
 
     /** Stands between all special characters of a secret, so that every quoted part contains it. */

@@ -51,6 +51,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** The certificate of a node from an SSL bundle, and from its updates. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
+@Tag("extended")
 class SslBundleTests {
 
     @TempDir

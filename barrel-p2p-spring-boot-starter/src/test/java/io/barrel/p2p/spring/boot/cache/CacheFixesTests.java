@@ -41,6 +41,7 @@ import reactor.core.publisher.Mono;
 
 /** Provokes each message about caches, and applies the fixes that it names. */
 @Tag("long")
+@Tag("extended")
 class CacheFixesTests {
 
     private static final String WRAP = "barrel.p2p.cache.wrap=true";

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -25,6 +26,7 @@ import org.springframework.boot.WebApplicationType;
  * Three instances of an application, upgraded one after the other while each sends its orders to all. How many orders
  * each incarnation of them read, and how many of those wrongly, is in {@code target/calls/upgrade.txt}.
  */
+@Tag("extended")
 class RollingUpgradeIT {
 
     private static final String COOKIE = "a secret of this test";

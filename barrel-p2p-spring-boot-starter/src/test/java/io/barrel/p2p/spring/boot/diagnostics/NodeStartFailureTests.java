@@ -30,6 +30,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What an operator reads when a real node does not start, and that the mended application starts right after. */
 @Tag("long")
+@Tag("extended")
 @ExtendWith(OutputCaptureExtension.class)
 class NodeStartFailureTests {
 

@@ -73,6 +73,7 @@ class GettingStartedTests {
 
     /** A node of this process cannot be killed, so its stop interrupts the run. The project in src/it kills it. */
     @Test
+    @Tag("extended")
     void otherNodeRepeatsTheRunOfANodeThatStops(@TempDir Path directory, CapturedOutput output) throws IOException {
         List<String> commands = Page.of(PAGE).commands();
         try (NodeApplication one = run(directory, commands.get(2), ReportJob.class);

@@ -44,6 +44,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Applications that ask for {@link Guarantee#EXCLUSIVE}. */
 @Tag("long")
+@Tag("extended")
 class PayoutsTests {
 
     private final String url = TestDatabase.H2.newDatabase();

@@ -34,6 +34,7 @@ import org.springframework.cloud.context.refresh.ContextRefresher;
 
 /** Does what docs/how-to/live-properties.md says of Spring Cloud's refresh, on two nodes. */
 @Tag("long")
+@Tag("extended")
 class RefreshScopeTests {
 
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();

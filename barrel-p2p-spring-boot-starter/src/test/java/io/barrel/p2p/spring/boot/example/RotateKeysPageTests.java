@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs every command of docs/how-to/rotate-keys.md against two nodes. */
 @Tag("long")
+@Tag("extended")
 class RotateKeysPageTests {
 
     private static final String STRICT = "barrel.p2p.auth.trust-mode=strict";

@@ -19,6 +19,7 @@ import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/guide/05-scheduled-jobs.md says, with the class that it shows. */
 @Tag("long")
+@Tag("extended")
 class SchedulesPageTests {
 
     @Test

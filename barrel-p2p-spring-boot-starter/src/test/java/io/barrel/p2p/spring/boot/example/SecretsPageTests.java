@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the files docs/how-to/secrets.md lists, and their modes, against a running node, and runs its commands. */
 @Requires(HostFeature.POSIX_MODES)
 @Tag("long")
+@Tag("extended")
 class SecretsPageTests {
 
     private static final String PAGE = "how-to/secrets.md";

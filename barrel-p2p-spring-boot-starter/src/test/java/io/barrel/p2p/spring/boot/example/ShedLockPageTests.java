@@ -40,6 +40,7 @@ class ShedLockPageTests {
 
     @Test
     @Tag("long")
+    @Tag("extended")
     void taskRunsWithoutATableAlsoAfterItsFirstNodeHasStopped(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication other = start(directory.resolve("other"), "digest.cron=-")) {
             Digest task = other.context.getBean(Digest.class);

@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Runs the commands for strict clusters and revocation in docs/how-to/authentication.md, in order, against two nodes.
  */
 @Tag("long")
+@Tag("extended")
 class StrictClusterPageTests {
 
     private final Page page;

@@ -49,6 +49,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** A capability appears wherever the others do, with nothing changed but what it brings itself. */
 @Tag("long")
+@Tag("extended")
 class AddedCapabilityTests {
 
     private final HttpClient client = HttpClient.newHttpClient();

@@ -37,6 +37,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Applications that know nothing of each other but their database. */
 @Tag("long")
+@Tag("extended")
 class DiscoveryThroughTableTests {
 
     private final String url = TestDatabase.H2.newDatabase();

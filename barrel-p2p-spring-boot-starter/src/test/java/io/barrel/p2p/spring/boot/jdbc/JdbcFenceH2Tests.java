@@ -35,6 +35,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("long")
+@Tag("extended")
 class JdbcFenceH2Tests extends JdbcFenceContract {
 
     @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /** The contract on MySQL and MariaDB, with the settings that change how they count and lock rows. */
+@Tag("extended")
 class JdbcFenceMySqlIT {
 
     abstract static class InnoDbContract extends JdbcFenceContract {

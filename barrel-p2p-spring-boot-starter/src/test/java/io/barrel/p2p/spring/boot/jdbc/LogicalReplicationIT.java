@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** The two ways in which the manual moves a cluster to a database that PostgreSQL's logical replication fills. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("extended")
 class LogicalReplicationIT {
 
     private static final String MOVED = "barrel.p2p.jdbc.moved=true";

@@ -35,6 +35,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 @Tag("long")
+@Tag("extended")
 class P2pJdbcFenceAutoConfigurationTests {
 
     private final MockNode mock = new MockNode();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application that uses every table, as a user who has exactly the privileges that the manual lists. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("extended")
 class PrivilegesIT {
 
     private static final Path MANUAL = Path.of("../docs/how-to/with-a-database.md");

@@ -33,6 +33,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Compiles the manual's recipe for server-sent events, and runs it beside a stalled, an idle and a reading browser. */
 @Tag("long")
+@Tag("extended")
 @ExtendWith(OutputCaptureExtension.class)
 class ServerSentEventsRecipeTests {
 

@@ -48,6 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  * of what was sent with what a receiver got. {@code -Dpayloads.seed} generates other classes.
  */
 @Tag("long")
+@Tag("extended")
 @ParameterizedClass
 @ValueSource(ints = {100, 200, 300, 400})
 class GeneratedPayloadTests {

@@ -28,6 +28,7 @@ import org.springframework.boot.WebApplicationType;
 
 /** Methods that are inherited from generic types get and return through the cluster what they do in a plain call. */
 @Tag("long")
+@Tag("extended")
 class GeneratedSignatureTests {
 
     /** A type and an expression of that type. In a wrapper, {@code #} stands for those of its content. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that has reached none of its seed nodes warns at its stop if it has the only copy of its writes. */
 @Tag("long")
+@Tag("extended")
 class CutOffStopTests {
 
     private static final String SEEDS = "barrel.p2p.contact-nodes=";

@@ -21,6 +21,7 @@ import org.springframework.boot.health.contributor.Status;
 
 /** When pods with the settings of {@code deploy/} are ready. DNS does not list the pods without the starter. */
 @Tag("long")
+@Tag("extended")
 class FirstRolloutTests {
 
     private static final Duration DNS_TTL = Duration.ofSeconds(30);

@@ -68,6 +68,7 @@ class FixedSwitchTests {
         "jdbc.lease.enabled=false, true"
     })
     @Tag("long")
+    @Tag("extended")
     void otherValueAtRunTimeIsAProblem(String name, boolean withDatabase) {
         String setting = "barrel.p2p." + name;
         try (VirtualCluster cluster = new VirtualCluster(directory)) {

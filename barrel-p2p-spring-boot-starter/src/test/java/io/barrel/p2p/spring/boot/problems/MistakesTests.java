@@ -41,6 +41,7 @@ import org.yaml.snakeyaml.Yaml;
  * that fix applied, it must work, and have no problem.
  */
 @Tag("long")
+@Tag("extended")
 @ExtendWith(OutputCaptureExtension.class)
 class MistakesTests {
 

@@ -26,6 +26,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** What an ordinary start, join and stop log are plain sentences. */
 @Tag("long")
+@Tag("extended")
 class PlainLogTests {
 
     /** A wrong plural, a count of nothing, the name of a constant, and a sentence after a colon. */

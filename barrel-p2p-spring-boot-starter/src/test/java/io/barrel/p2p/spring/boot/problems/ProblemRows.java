@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * {@link #begins} and {@link #endsAfter}.
  */
 @Tag("long")
+@Tag("extended")
 abstract class ProblemRows {
 
     /** Several polls of the checks, which must not log the problem again. */

@@ -37,6 +37,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** A lone start for development and a Spring test give no warning and no problem, from start to stop. Real QUIC. */
 @Tag("long")
+@Tag("extended")
 class QuietStartTests {
 
     private static LogCapture log;

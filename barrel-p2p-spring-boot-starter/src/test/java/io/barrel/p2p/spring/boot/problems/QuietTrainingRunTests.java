@@ -32,6 +32,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 
 /** The training run of an application with all features. It needs a process, because Spring halts the JVM. */
 @Tag("long")
+@Tag("extended")
 class QuietTrainingRunTests {
 
     private static final String CONNECTS = "A bean has asked for a connection";

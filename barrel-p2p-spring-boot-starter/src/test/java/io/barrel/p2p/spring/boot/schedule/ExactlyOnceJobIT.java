@@ -31,6 +31,7 @@ import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +138,7 @@ class ExactlyOnceJobIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void methodThatCommitsAndThrowsLeavesNoRecord(TestDatabase server) throws Exception {
         App app = new App(pool(server.newDatabase()));
 
@@ -152,6 +154,7 @@ class ExactlyOnceJobIT {
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL"})
+    @Tag("extended")
     void runThatIsKilledAfterATruncateIsRepeated(TestDatabase server) throws Exception {
         App app = new App(pool(server.newDatabase() + "&sessionVariables=sql_safe_updates=1"));
 
@@ -203,6 +206,7 @@ class ExactlyOnceJobIT {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL"})
+    @Tag("extended")
     void applicationKeepsItsNetworkTimeout(TestDatabase server) throws Exception {
         App app = new App(pool(server.newDatabase()));
         List<Integer> timeouts = new ArrayList<>();
@@ -362,6 +366,7 @@ class ExactlyOnceJobIT {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void methodThatSelectsATenantsDatabaseFails(TestDatabase server) throws Exception {
         App app = new App(routingTo(server.newDatabase(), server.newDatabase()));
 
@@ -431,6 +436,7 @@ class ExactlyOnceJobIT {
 
     @ParameterizedTest
     @EnumSource(names = {"H2", "POSTGRESQL", "MYSQL"})
+    @Tag("extended")
     void runsNeedOnlyThePrivilegesToSelectAndInsert(TestDatabase server) throws Exception {
         String url = server.newDatabase();
         DriverManagerDataSource source = new DriverManagerDataSource(url);

@@ -35,6 +35,7 @@ import org.springframework.boot.WebApplicationType;
 
 /** The observations of jobs and reminders, in an application with lazy initialization. */
 @Tag("long")
+@Tag("extended")
 class TaskObservationsTests {
 
     private static final String TIMER = "barrel.p2p.task.execution";

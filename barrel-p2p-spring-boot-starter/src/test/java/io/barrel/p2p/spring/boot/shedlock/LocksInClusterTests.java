@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What ShedLock requires of a provider, between real nodes. */
 @Tag("long")
+@Tag("extended")
 class LocksInClusterTests {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

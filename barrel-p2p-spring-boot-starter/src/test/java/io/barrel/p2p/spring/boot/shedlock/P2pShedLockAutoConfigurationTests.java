@@ -15,6 +15,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** When the application gets a lock provider. */
 @Tag("long")
+@Tag("extended")
 class P2pShedLockAutoConfigurationTests {
 
     private final MockNode mock = new MockNode();

@@ -19,6 +19,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /** A task of 10 ms without {@code lockAtLeastFor} that Spring's scheduler calls on each node. */
 @Tag("long")
+@Tag("extended")
 class ScheduledLockTests {
 
     @AutoClose

@@ -45,6 +45,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** What a test with {@link P2pCleanStart} finds of the one before it. */
 @Tag("long")
+@Tag("extended")
 class CleanStartTests {
 
     private static final String URL = TestDatabase.H2.newDatabase();

@@ -34,6 +34,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** Test classes take turns with two cached contexts, and Spring pauses the one that is not in use. */
 @Tag("long")
+@Tag("extended")
 class PausedContextTests {
 
     private final TestContextManager first = new TestContextManager(First.class);

@@ -44,6 +44,7 @@ import org.springframework.test.context.TestPropertySource;
 /** What an application's node takes from its configuration in a test, and what from the test. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("long")
+@Tag("extended")
 class TestNodeTests {
 
     private static final String APPLICATION = "spring.config.additional-location=file:src/test/application/";

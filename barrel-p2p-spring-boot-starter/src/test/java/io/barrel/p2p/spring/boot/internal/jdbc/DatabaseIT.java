@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -88,6 +89,7 @@ class DatabaseIT {
     }
 
     @Nested
+    @Tag("extended")
     class MariaDb extends ServerContract {
 
         MariaDb() {
@@ -96,6 +98,7 @@ class DatabaseIT {
     }
 
     @Nested
+    @Tag("extended")
     class MySql extends ServerContract {
 
         MySql() {

@@ -9,6 +9,7 @@ import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -25,6 +26,7 @@ class JdbcLeaseArbiterIT {
     }
 
     @Nested
+    @Tag("extended")
     class MariaDb extends JdbcLeaseArbiterContract {
 
         @Override
@@ -34,6 +36,7 @@ class JdbcLeaseArbiterIT {
     }
 
     @Nested
+    @Tag("extended")
     class MySql extends JdbcLeaseArbiterContract {
 
         @Override

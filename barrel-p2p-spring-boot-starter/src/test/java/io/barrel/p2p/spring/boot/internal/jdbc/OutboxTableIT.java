@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The outbox on the database servers. */
 class OutboxTableIT {
@@ -16,6 +17,7 @@ class OutboxTableIT {
     }
 
     @Nested
+    @Tag("extended")
     class MariaDb extends OutboxTableContract {
 
         @Override
@@ -25,6 +27,7 @@ class OutboxTableIT {
     }
 
     @Nested
+    @Tag("extended")
     class MySql extends OutboxTableContract {
 
         @Override

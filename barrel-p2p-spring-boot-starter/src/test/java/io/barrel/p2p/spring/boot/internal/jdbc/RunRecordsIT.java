@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The table p2p_run on the database servers. */
 class RunRecordsIT {
@@ -16,6 +17,7 @@ class RunRecordsIT {
     }
 
     @Nested
+    @Tag("extended")
     class MariaDb extends RunRecordsContract {
 
         @Override
@@ -25,6 +27,7 @@ class RunRecordsIT {
     }
 
     @Nested
+    @Tag("extended")
     class MySql extends RunRecordsContract {
 
         @Override

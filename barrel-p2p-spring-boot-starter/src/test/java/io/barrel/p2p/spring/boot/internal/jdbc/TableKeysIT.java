@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -46,6 +47,7 @@ class TableKeysIT {
     }
 
     @Nested
+    @Tag("extended")
     class MariaDb extends TableKeysContract {
 
         @Override
@@ -55,6 +57,7 @@ class TableKeysIT {
     }
 
     @Nested
+    @Tag("extended")
     class MySql extends TableKeysContract {
 
         @Override

@@ -63,6 +63,7 @@ import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 
 /** Presence, closing, logouts and headers, on two applications with real nodes and WebSockets. */
 @Tag("long")
+@Tag("extended")
 class LivePagesTests {
 
     private static final MapSessionRepository SESSIONS = new MapSessionRepository(new ConcurrentHashMap<>());

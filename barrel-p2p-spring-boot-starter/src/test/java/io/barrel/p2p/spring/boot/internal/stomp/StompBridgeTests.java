@@ -42,6 +42,7 @@ import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 
 /** Applications with real nodes and WebSockets. The project {@code src/it/pre-release/stomp} compares whole frames. */
 @Tag("long")
+@Tag("extended")
 class StompBridgeTests {
 
     private final Path directory;

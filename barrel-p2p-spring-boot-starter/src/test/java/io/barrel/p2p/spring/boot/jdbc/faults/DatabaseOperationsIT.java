@@ -7,6 +7,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The short form of {@link DatabaseFaults}. */
 @Tag("long")
+@Tag("extended")
 @EnabledOnOs(OS.LINUX)
 class DatabaseOperationsIT {
 
