@@ -99,7 +99,6 @@
         <its.included/>
         <its.excluded/>
         <its.forks>1</its.forks>
-        <its.order>alphabetical</its.order>
         <its.jvm/>
         <!-- Each test class logs to a file here, or to the console if this is empty: see LogFileListener. -->
         <tests.logs>${project.build.directory}/test-logs</tests.logs>
@@ -663,7 +662,7 @@
                         <excludedGroups>${its.excluded}</excludedGroups>
                         <forkCount>${its.forks}</forkCount>
                         <!-- On every machine the same classes run side by side. -->
-                        <runOrder>${its.order}</runOrder>
+                        <runOrder>alphabetical</runOrder>
                         <!-- Classes, not the jar: a repackaged jar hides them under BOOT-INF. -->
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     </configuration>
@@ -992,8 +991,10 @@
             <id>long</id>
             <properties>
                 <tests.included>long</tests.included>
-                <tests.excluded>pre-release,evidence</tests.excluded>
-                <its.excluded>pre-release</its.excluded>
+                <!-- A further tag to leave out: the gate gives extended. -->
+                <long.excluded/>
+                <tests.excluded>pre-release,evidence,${long.excluded}</tests.excluded>
+                <its.excluded>pre-release,${long.excluded}</its.excluded>
                 <tests.logs>${project.build.directory}/test-logs/long</tests.logs>
                 <!-- Most of them wait most of the time. -->
                 <its.forks>2</its.forks>
@@ -1002,7 +1003,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What CI leaves out: the tag pre-release, more and new seeds, each QUIC codec alone, Java 21, src/it/pre-release. ./mvnw -Ppre-release verify -->
+            <!-- What `.ci/run` always leaves out: the tag pre-release, more and new seeds, each QUIC codec alone, Java 21, src/it/pre-release. ./mvnw -Ppre-release verify -->
             <id>pre-release</id>
             <properties>
                 <tests.included>pre-release,seeds,property</tests.included>

@@ -1,10 +1,32 @@
 # shellcheck shell=bash
 # Sourced by .ci/run. Runs stages, also side by side, and reports their times. Their logs go to the directory $out.
 
-# Runs the command $2... as the stage $1. Prints its test counts, or its log if it fails. A failure stops no other stage.
+# Sets $all and $chosen from the arguments $2... The names of all stages are in $1.
+parse_arguments() {
+    local stages=$1 argument
+    all=
+    chosen=()
+    for argument in "${@:2}"; do
+        if [ "$argument" = --all ]; then
+            all=--all
+        elif [[ $argument != *' '* && " $stages " = *" $argument "* ]]; then
+            chosen+=("$argument")
+        else
+            printf 'Usage: .ci/run [--all] [STAGE...]\nThe stages are: %s\n' "$stages" >&2
+            exit 2
+        fi
+    done
+}
+
+is_chosen() {
+    [[ " ${chosen[*]} " = *" $1 "* ]]
+}
+
+# Runs the command $2... as the stage $1, if it is chosen. Prints its test counts, or its log if it fails. A failure stops no other stage.
 stage() {
     local name=$1 log=$out/$1.log start=$SECONDS result=passed times elapsed user system TIMEFORMAT='%0R %0U %0S'
     shift
+    is_chosen "$name" || return 0
     echo "== $name: started"
     times=$({ time "$@" </dev/null >"$log" 2>&1; } 2>&1) || result=FAILED
     read -r elapsed user system <<<"$times"
@@ -59,4 +81,5 @@ report() {
         BEGIN { printf row, "stage", "start", "elapsed", "processor", "result" }
         { printf row, $1, $2, $3, $4, $5; processor += $4 }
         END { printf row, "total", 0, elapsed, processor, "" }'
+    sed -nE "s|^([^ ]+) .* FAILED$|== \1 has failed. To repeat it: .ci/run ${all:+$all }\1|p" "$out/stages"
 }

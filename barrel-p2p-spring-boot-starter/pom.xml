@@ -443,10 +443,8 @@
             </build>
         </profile>
         <profile>
-            <!-- DatabaseOperationsIT takes longest and mostly waits, so it starts early. -->
             <id>long</id>
             <properties>
-                <its.order>reversealphabetical</its.order>
                 <!-- Most of them wait, and start applications on one thread. -->
                 <tests.forks>3</tests.forks>
             </properties>

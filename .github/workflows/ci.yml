@@ -46,7 +46,7 @@ jobs:
     container:
       image: debian:bookworm
       options: --privileged --init --shm-size=2g
-    timeout-minutes: 240
+    timeout-minutes: 300
     env:
       LANG: C.UTF-8
       PRE_RELEASE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
@@ -76,8 +76,12 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run
+      - if: github.event_name == 'pull_request'
+        run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run
         timeout-minutes: 60
+      - if: github.event_name != 'pull_request'
+        run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run --all
+        timeout-minutes: 120
       - if: env.PRE_RELEASE == 'true'
         uses: gradle/actions/setup-gradle@v5
         with:

@@ -91,7 +91,7 @@
 
     <profiles>
         <profile>
-            <!-- The projects that take long, or have other libraries, other versions, other runtimes and Gradle, in place of those that CI runs. -->
+            <!-- The projects that take long, or have other libraries, other versions, other runtimes and Gradle, in place of those in this directory. -->
             <id>pre-release</id>
             <build>
                 <plugins>

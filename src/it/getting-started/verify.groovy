@@ -25,7 +25,7 @@ def commands = (page =~ /(?m)^\$ (.+)$/).collect { match ->
 }
 assert commands.size() == 6
 def (install, build, first, second, look, kill) = commands
-// Typed by .ci/run. The build has put the same artifacts into the repository that the commands below use.
+// Typed by .ci/run --all. The build has put the same artifacts into the repository that the commands below use.
 assert install.startsWith('./mvnw install ')
 
 // Where Maven finds what is published: as for the other projects here.
