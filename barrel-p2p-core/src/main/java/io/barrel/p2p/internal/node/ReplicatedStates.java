@@ -128,6 +128,7 @@ final class ReplicatedStates {
                     () -> backlog,
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
                     context.join::defersWork,
+                    context.join::holdsSynchronization,
                     this::isStarting,
                     clock.pauses(),
                     context.load::busyUntil);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param alwaysLeased whether all work needs a lease, because non-members may share it through the database
  * @param defersWork whether this node must hold back work that the database does not guard, because an older node that
  *     is no member may be doing it
+ * @param isBlocked as {@link SyncPorts#isBlocked}
  * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
  * @param busyUntil the monotonic time until which the loop counts as busy, unless it gets more work
@@ -41,6 +42,7 @@ public record StatePorts(
         BooleanSupplier hasBacklog,
         boolean alwaysLeased,
         BooleanSupplier defersWork,
+        BooleanSupplier isBlocked,
         BooleanSupplier isStarting,
         PauseDetector pauses,
         LongSupplier busyUntil) {}

@@ -245,13 +245,22 @@ public final class ClaimReplica extends OwnedState {
     }
 
     /**
-     * Whether this node leaves an election or a shard group without a lease to a node that is no member. Jobs,
-     * reminders and locks decide this for each run.
+     * Whether this node leaves a group without a lease to nodes that are no members: to those that refuse it, or to an
+     * older one. About the latter, jobs, reminders and locks decide for each run.
      */
     private boolean isLeftToNonMember(String name, Participation participation) {
-        return defersWork
-                && !participation.isExclusive()
-                && (LeaderEvents.isOfApplication(name) || ShardEvents.NAMES.matches(name));
+        return !participation.isExclusive()
+                && (startupGate.isHeld()
+                        || (defersWork && (LeaderEvents.isOfApplication(name) || ShardEvents.NAMES.matches(name))));
+    }
+
+    private void reviewNonMembers() {
+        participations.forEach((name, participation) -> {
+            if (isLeftToNonMember(name, participation)) {
+                participation.loseAll(LossReason.OUTBID);
+            }
+            changed.addInBulk(name);
+        });
     }
 
     private ClaimGroup group(String name) {
@@ -282,7 +291,7 @@ public final class ClaimReplica extends OwnedState {
             changed.addInBulk(name);
         }
         view.onPauseHandled();
-        if (catchingUp && startupGate.isOpen()) {
+        if ((catchingUp || startupGate.isHeld()) && startupGate.isOpen()) {
             view.onGateOpened(now());
         }
         if (catchingUp != ports().pauses().health().mayBeReplaced()) {
@@ -301,14 +310,12 @@ public final class ClaimReplica extends OwnedState {
         }
         if (defersWork != ports().defersWork().getAsBoolean()) {
             defersWork = !defersWork;
-            participations.forEach((name, participation) -> {
-                if (isLeftToNonMember(name, participation)) {
-                    participation.loseAll(LossReason.OUTBID);
-                }
-                changed.addInBulk(name);
-            });
+            reviewNonMembers();
         }
         dispatch(input);
+        if (startupGate.checkHold(ports().isBlocked().getAsBoolean(), completedSyncs(), now())) {
+            reviewNonMembers();
+        }
         if (startupGate.check(completedSyncs(), now())) {
             view.onGateOpened(now());
             reviewAll();
@@ -443,7 +450,7 @@ public final class ClaimReplica extends OwnedState {
         if (participations.hasSeats()) {
             next = Math.min(next, now() + HOLDER_HEARTBEAT_MILLIS);
         }
-        if (!participations.isEmpty() && !startupGate.isOpen()) {
+        if (!participations.isEmpty() && (!startupGate.isOpen() || startupGate.isHeld())) {
             next = Math.min(next, now() + StartupGate.CHECK_MILLIS);
         }
         if (next < wakeAt) {

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back claims after a start until this node knows enough of the cluster. A starting node knows only itself:
- * without this gate, all nodes that start together would claim the same seat. On the loop.
+ * without this gate, all nodes that start together would claim the same seat. While the cluster refuses the node, its
+ * silence proves nothing, so the gate is {@linkplain #isHeld held} for the claims that no lease guards. On the loop.
  */
 final class StartupGate {
 
@@ -42,6 +43,14 @@ final class StartupGate {
 
     private boolean open;
 
+    private boolean refused;
+    private boolean held;
+
+    /** When the node was last refused, and how many syncs had completed when its latest neighbour came. */
+    private long refusedAt;
+
+    private long syncsAtNeighbourUp;
+
     /** Whether this node has no other node to wait for. */
     private boolean alone;
 
@@ -55,6 +64,7 @@ final class StartupGate {
     void onNeighbourUp(NodeId peer, long syncs, long now) {
         alone = false;
         neighbours.add(peer);
+        syncsAtNeighbourUp = syncs;
         linkedSince = Math.min(linkedSince, now);
         onRejoin(syncs, now);
     }
@@ -109,6 +119,25 @@ final class StartupGate {
         return open;
     }
 
+    /** Whether this node is refused, or has yet to learn the claims of its cluster after a refusal. */
+    boolean isHeld() {
+        return held;
+    }
+
+    /**
+     * Holds the gate during a refusal. When that ends, the wait of a start begins again.
+     *
+     * @return whether {@link #isHeld} has changed
+     */
+    boolean checkHold(boolean isRefused, long syncs, long now) {
+        refusedAt = refused || isRefused ? now : refusedAt;
+        refused = isRefused;
+        alone &= !isRefused;
+        boolean before = held;
+        held = isRefused || (held && !hasWaited(syncs > syncsAtNeighbourUp, now - refusedAt, now));
+        return held != before;
+    }
+
     /**
      * Checks whether the gate can open.
      *
@@ -122,11 +151,14 @@ final class StartupGate {
         if (open || left) {
             return false;
         }
-        long waited = now - startedAt;
+        open = hasWaited(syncs > syncsBefore, now - startedAt, now);
+        return open;
+    }
+
+    private boolean hasWaited(boolean synced, long waited, long now) {
         boolean stable = now - changedAt >= STABLE_MILLIS || waited >= timeoutMillis;
-        open = (syncs > syncsBefore && stable)
+        return (synced && stable)
                 || (neighbours.isEmpty() && (alone || waited >= timeoutMillis))
                 || waited >= TIMEOUT_FACTOR * timeoutMillis;
-        return open;
     }
 }

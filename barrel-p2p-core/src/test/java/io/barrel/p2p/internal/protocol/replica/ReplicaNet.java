@@ -128,6 +128,7 @@ final class ReplicaNet {
                     false,
                     () -> false,
                     () -> false,
+                    () -> false,
                     pauses,
                     () -> 0);
             SyncPorts sync = new SyncPorts(

@@ -42,6 +42,7 @@ public final class StandaloneReplica {
                 false,
                 () -> false,
                 () -> false,
+                () -> false,
                 new PauseDetector(),
                 () -> 0);
     }

@@ -81,6 +81,7 @@ class FinishedReminders {
                     false,
                     () -> false,
                     () -> false,
+                    () -> false,
                     new PauseDetector(),
                     () -> 0);
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
