@@ -235,6 +235,17 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
+     * Announces that the node is about to be stopped, so that a {@link #leave} on the way there does not count as a
+     * departure for good. Does nothing while stopped.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public void beginStop() {
+        lifecycle.running().ifPresent(NodeEngine::beginStop);
+    }
+
+    /**
      * Whether its cluster accepts the node. A stopped node is searching.
      *
      * @hidden

@@ -95,6 +95,7 @@ public final class NodeLifecycle {
         if (running == null) {
             return;
         }
+        running.beginStop();
         Supervisor watching = supervisor;
         if (watching != null) {
             watching.close();

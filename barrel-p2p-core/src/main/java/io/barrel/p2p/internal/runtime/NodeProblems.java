@@ -146,7 +146,10 @@ final class NodeProblems {
     /** A node passes through this after each start and each pause. */
     private Stream<Problem> stillSynchronizing(NodeEngine engine) {
         SyncStatus sync = lifecycle.capabilities.synchronization.status();
-        if (!isPending(sync) || engine.joinStatus() == JoinStatus.REFUSED || isUnverified(engine)) {
+        if (!isPending(sync)
+                || engine.joinStatus() == JoinStatus.REFUSED
+                || isUnverified(engine)
+                || engine.awaitsFormerMembers()) {
             return Stream.empty();
         }
         return sync.state() == SyncState.WAITING

@@ -6,7 +6,7 @@ import java.util.List;
 /** Why a node dials. The product does not record that, so it is read from the stack of the dial. */
 enum DialCause {
     /** A search for a seed node. */
-    SEED("ContactFinder"),
+    SEED("ContactFinder", "SeedRedial"),
     /** The random walk of a new node has ended. */
     WALK("EdgeRequests.acceptForwardJoin"),
     /** The active view has a free slot. */

@@ -54,6 +54,10 @@ public final class DiscoveryChain {
     /** Why calls failed when they were last made. */
     private final Map<Call, Failure> failures = new ConcurrentHashMap<>();
 
+    /** What each look-up has listed when it last succeeded. Guarded by its own monitor. */
+    private final Map<Call, List<Contact>> listed = new LinkedHashMap<>();
+
+    private volatile List<Contact> lastContacts = List.of();
     private volatile boolean overflowed;
 
     private record Call(SerializedBackend backend, String operation) {}
@@ -88,25 +92,69 @@ public final class DiscoveryChain {
                 found.accept(contact);
             }
         };
-        SerializedBackend.BackendCall lookUp = target -> {
+        LookUp direct = (target, sink) -> {
             if (target instanceof IncrementalDiscovery incremental) {
-                incremental.report(each);
+                incremental.report(sink);
             } else {
-                target.contacts().forEach(each);
+                target.contacts().forEach(sink);
             }
         };
         for (SerializedBackend backend : backends) {
             if (!registries.contains(backend)) {
-                invoke(backend, "look-up of contacts", failed, lookUp);
+                lookUp(new Call(backend, "look-up of contacts"), direct, each, failed);
             }
         }
         for (SerializedBackend backend : backends) {
             if (backend.backend() instanceof IncrementalDiscovery incremental) {
-                invoke(backend, "look-up of DNS names", failed, target -> incremental.resolve(each));
+                lookUp(
+                        new Call(backend, "look-up of DNS names"),
+                        (target, sink) -> incremental.resolve(sink),
+                        each,
+                        failed);
             }
         }
-        registries.forEach(registry -> invoke(registry, "look-up of contacts", failed, lookUp));
+        registries.forEach(registry -> lookUp(new Call(registry, "look-up of contacts"), direct, each, failed));
         return failed;
+    }
+
+    private void lookUp(Call call, LookUp lookUp, Consumer<Contact> each, Map<String, String> failed) {
+        invoke(call.backend(), call.operation(), failed, target -> {
+            List<Contact> contacts = new ArrayList<>();
+            lookUp.run(target, each.andThen(contact -> {
+                if (contacts.size() < MAX_CONTACTS) {
+                    contacts.add(contact);
+                }
+            }));
+            remember(call, contacts);
+        });
+    }
+
+    private void remember(Call call, List<Contact> contacts) {
+        synchronized (listed) {
+            listed.put(call, contacts);
+            lastContacts = listed.values().stream()
+                    .flatMap(List::stream)
+                    .distinct()
+                    .limit(MAX_CONTACTS)
+                    .toList();
+        }
+    }
+
+    /** What {@link #contacts} has found last. A backend that fails keeps its earlier contacts. Does not block. */
+    public List<Contact> lastContacts() {
+        return lastContacts;
+    }
+
+    /** Whether a backend may list a node that does not list this one, as a directory or a registry never does. */
+    public boolean hasOneWaySource() {
+        return backends.stream()
+                .map(SerializedBackend::backend)
+                .anyMatch(backend -> !(backend instanceof FileDiscovery || backend instanceof NodeRegistry));
+    }
+
+    /** Whether there is no source but lists without DNS names, and a directory that only this node uses. */
+    public boolean hasOnlyFixedLists(Path dataDir) {
+        return isConclusive() && registries.isEmpty() && !hasDirectoryOutside(dataDir);
     }
 
     /**
@@ -294,6 +342,11 @@ public final class DiscoveryChain {
             // An interrupt was meant for this backend, even if it came too late; the next one has its own time.
             Thread.interrupted();
         }
+    }
+
+    @FunctionalInterface
+    private interface LookUp {
+        void run(DiscoveryBackend backend, Consumer<Contact> found) throws IOException;
     }
 
     @FunctionalInterface

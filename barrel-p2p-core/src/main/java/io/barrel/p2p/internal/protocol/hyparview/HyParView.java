@@ -107,6 +107,8 @@ public final class HyParView {
             onTimer(fired.timer(), now);
         } else if (input instanceof MembershipInput.ContactReached reached) {
             onContactReached(reached.contact(), now);
+        } else if (input instanceof MembershipInput.SeedReached reached) {
+            onSeedReached(reached.seed());
         } else if (input instanceof MembershipInput.NoContact) {
             contacts.onEnded(now);
         } else if (input instanceof MembershipInput.UnknownEdge unknown) {
@@ -279,6 +281,12 @@ public final class HyParView {
         if (!context.isSelf(contact.node())) {
             begin();
             requests.joinThrough(contact, now);
+        }
+    }
+
+    private void onSeedReached(Peer seed) {
+        if (running && !context.isSelf(seed.node()) && !context.isBanned(seed.node())) {
+            requests.request(seed, EdgeProposals.Cause.HEALING);
         }
     }
 

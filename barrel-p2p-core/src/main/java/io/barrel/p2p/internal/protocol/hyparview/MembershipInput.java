@@ -61,6 +61,13 @@ public sealed interface MembershipInput {
         }
     }
 
+    /**
+     * A seed node that is no member has answered outside a search: ask it to become a neighbour, as a lost peer is.
+     *
+     * @param seed the peer
+     */
+    record SeedReached(Peer seed) implements MembershipInput {}
+
     /** {@link MembershipOutput.JoinThroughSeed} reached no contact. */
     record NoContact() implements MembershipInput {}
 

@@ -11,6 +11,7 @@ import io.barrel.p2p.internal.io.address.SelfAddress;
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
 import io.barrel.p2p.internal.io.disk.DataDirectory;
 import io.barrel.p2p.internal.io.disk.FileSystemSupport;
+import io.barrel.p2p.internal.io.disk.MembersMarker;
 import io.barrel.p2p.internal.io.disk.NettyDirectory;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
@@ -159,6 +160,7 @@ public final class NodeContext {
         EntryStore entries = shared.runtime.store(shared.config.dataDir());
         try {
             new OpenedStore(entries, shared.storeStatus).clear();
+            MembersMarker.in(data.path()).set(false);
         } finally {
             entries.close();
             data.close();

@@ -1,8 +1,10 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.NodeClock;
@@ -52,6 +54,7 @@ import io.barrel.p2p.internal.runtime.delivery.MessagingDependencies;
 import io.barrel.p2p.internal.runtime.join.ContactFinder;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
 import io.barrel.p2p.internal.runtime.join.RegistryMonitor;
+import io.barrel.p2p.internal.runtime.join.SeedRedial;
 import io.barrel.p2p.internal.runtime.link.ChannelGc;
 import io.barrel.p2p.internal.runtime.link.DialProber;
 import io.barrel.p2p.internal.runtime.link.LinkRenewal;
@@ -70,6 +73,7 @@ import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,6 +102,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final LinkView view;
     private final NodeMachine machine;
     private final JoinCoordinator contacts;
+    private final SeedRedial redial;
+    private final FormerMembers formerMembers;
     private final @Nullable RegistryMonitor registry;
     private final Durability durability;
     private final PendingLeaves pendingLeaves;
@@ -136,11 +142,13 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
             SyncDriver sync,
             RevocationManager revoking,
             LocalIncarnation localIncarnation,
+            FormerMembers formerMembers,
             Runnable clockSet) {
         this.context = context;
         this.sync = sync;
         this.revoking = revoking;
         this.localIncarnation = localIncarnation;
+        this.formerMembers = formerMembers;
         this.clockSet = clockSet;
         this.allNodesListed = context.discovery.listsAllNodes(context.data.path());
         LoopCallQueue requests = context.requests;
@@ -174,17 +182,22 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 self(), loop::cpuNanos, machine::isReplaceable, context.shared.statistics::recordPause);
         machine.clock().pauses().setListener(pauses);
         this.pendingLeaves = new PendingLeaves(loop);
+        Function<NodeId, Optional<Peer>> linked = node -> links.link(node).map(LinkView::peer);
+        this.redial = new SeedRedial(
+                self(),
+                roster(),
+                new SeedRedial.Ports(
+                        context.discovery::lastContacts,
+                        linked,
+                        this::dial,
+                        seed -> feed(new MembershipInput.SeedReached(seed))));
         this.contacts = new JoinCoordinator(
                 self(),
                 loop,
                 context.discovery::contacts,
                 context.discovery.adviceWhenAlone(context.data.path()),
-                new ContactFinder(
-                        context::self,
-                        loop,
-                        threads.discovery,
-                        this::dial,
-                        node -> links.link(node).map(LinkView::peer)),
+                new ContactFinder(context::self, loop, threads.discovery, this::dial, linked),
+                redial,
                 machine.membership(),
                 machine.roster().view(),
                 this::feed,
@@ -250,7 +263,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.refusals = new RefusalReporter(context.shared.statistics, context.problems, view::isLinked, links::send);
         this.inbound = new InboundHandler(context, this, feed, refusals);
         this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), context.incarnation::get);
-        this.publisher = new SnapshotPublisher(context, machine, links, contacts);
+        this.publisher = new SnapshotPublisher(context, machine, links, contacts, formerMembers::areAwaited);
     }
 
     private NodeId self() {
@@ -329,7 +342,21 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         if (registry != null) {
             registry.start();
         }
+        formerMembers.start();
         feed(new NodeInput.OfMembership(new MembershipInput.Start()));
+        if (context.discovery.hasOneWaySource()) {
+            redialSeeds();
+        }
+    }
+
+    /** A node that has not joined, or has lost its neighbours, searches with a backoff instead. */
+    private void redialSeeds() {
+        loop.schedule(this::redialSeeds, SeedRedial.TICK_MILLIS);
+        NodeSnapshot state = publisher.state();
+        boolean isInCluster = state.node() == NodeState.JOINED || (state.isSeekingNeighbour() && state.departed() > 0);
+        if (isInCluster && machine.hasCompletedSync()) {
+            redial.tick(context.runtime.clock().millis());
+        }
     }
 
     /** Replaces links whose peers know an earlier certificate or address of this node. */
@@ -575,6 +602,10 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     public void publish(NodeEvent event) {
         publisher.add(event);
         sync.onEvent(event, roster());
+        if (event instanceof MemberUp || event instanceof MemberDown || event instanceof NodeLeft) {
+            formerMembers.onChanged(
+                    !machine.membership().hasLeft() && machine.roster().view().countPresent() > 1);
+        }
         if (event instanceof MemberDown down && !watched.contains(down.node())) {
             gc.onMemberDown(down);
         } else if (event instanceof MemberUp up) {
@@ -622,7 +653,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     @Override
     public void joinThroughUnknownSeed() {
-        contacts.seekUnknownContact();
+        contacts.seekMissingContacts();
     }
 
     @Override
@@ -752,7 +783,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     /** The result of a search in which no contact has answered; {@code none} if there was no contact to try. */
     private ContactSearchResult resultWithoutResponse(boolean none) {
-        if (!none || !context.discovery.isConclusive()) {
+        if (!none || !context.discovery.isConclusive() || formerMembers.areAwaited()) {
             return ContactSearchResult.UNANSWERED;
         }
         return allNodesListed || context.trust.size() == 0 ? ContactSearchResult.ALONE : ContactSearchResult.NO_CONTACT;

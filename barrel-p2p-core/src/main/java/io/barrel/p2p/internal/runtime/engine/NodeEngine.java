@@ -87,6 +87,7 @@ public final class NodeEngine
     private final NodeContext context;
     private final RevocationManager revocationManager;
     private final LocalIncarnation incarnations;
+    private final FormerMembers formerMembers;
     private final NodeDriver driver;
     private final Optional<MessagingPort> messaging;
     private final NodeAuthenticator authenticator;
@@ -118,8 +119,15 @@ public final class NodeEngine
                 this::feed,
                 context.shared.memory.changes().max());
         this.durability = context.durability(store, this::wallMillis, this::feed);
-        this.sync =
-                new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this), this::isCutOff);
+        this.formerMembers = new FormerMembers(context);
+        this.sync = new SyncDriver(
+                context,
+                store,
+                durability,
+                this::feed,
+                () -> DurableStates.of(this),
+                this::isCutOff,
+                this::awaitsFormerMembers);
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,
@@ -131,7 +139,8 @@ public final class NodeEngine
                 this::feed,
                 context.problems);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
-        this.driver = new NodeDriver(context, durability, sync, revocationManager, incarnations, this::clockSet);
+        this.driver = new NodeDriver(
+                context, durability, sync, revocationManager, incarnations, formerMembers, this::clockSet);
         this.bootstrap = context.shared
                 .options(BootstrapConfig.class)
                 .map(config -> new BootstrapMonitor(
@@ -235,6 +244,11 @@ public final class NodeEngine
     /** Whether other nodes keep this one out of their cluster, even if it has been synchronized without them. */
     public boolean isRefused() {
         return driver.isRefused();
+    }
+
+    /** Whether the node has no seed node to dial, and none of the members of its last run has dialled it yet. */
+    public boolean awaitsFormerMembers() {
+        return driver.publisher().state().node() == NodeState.ALONE && formerMembers.areAwaited();
     }
 
     /** Empty unless the node waits for its peers only while another instance serves. */
@@ -531,6 +545,8 @@ public final class NodeEngine
     /** Leaves the overlay and withdraws the endpoint that discovery published. */
     @Override
     public CompletionStage<Views> leave() {
+        // At once, because a stop may follow before the node has left.
+        formerMembers.onChanged(false);
         return context.requests.awaitable(
                 broadcasts.whenDrained().thenCompose(done -> joinLeave.leave(2 * GRACE_MILLIS)));
     }
@@ -541,6 +557,11 @@ public final class NodeEngine
 
     private void clockSet() {
         maintenance.onClockCorrected();
+    }
+
+    /** The stop begins. A leave is a part of it from now on, so the next start waits for the present members. */
+    public void beginStop() {
+        formerMembers.onStopping();
     }
 
     /**

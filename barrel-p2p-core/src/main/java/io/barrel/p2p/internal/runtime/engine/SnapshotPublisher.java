@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.engine.JoinAttempts;
+import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerDown;
@@ -16,6 +17,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Publishes immutable snapshots of the overlay, which any thread may read, and then the events that led to them. The
@@ -27,6 +29,7 @@ final class SnapshotPublisher {
     private final NodeMachine machine;
     private final LinkTable links;
     private final JoinCoordinator contacts;
+    private final BooleanSupplier awaitsMembers;
     private final MembershipEventLog log;
     private final LostMembers lost;
     private final List<NodeEvent> emitted = new ArrayList<>();
@@ -39,11 +42,17 @@ final class SnapshotPublisher {
     private volatile NodeSnapshot state;
     private volatile GossipStatus gossip = GossipStatus.NONE;
 
-    SnapshotPublisher(NodeContext context, NodeMachine machine, LinkTable links, JoinCoordinator contacts) {
+    SnapshotPublisher(
+            NodeContext context,
+            NodeMachine machine,
+            LinkTable links,
+            JoinCoordinator contacts,
+            BooleanSupplier awaitsMembers) {
         this.context = context;
         this.machine = machine;
         this.links = links;
         this.contacts = contacts;
+        this.awaitsMembers = awaitsMembers;
         this.log = new MembershipEventLog(
                 context.settings.self().node(),
                 context.revocations.cluster(),
@@ -146,7 +155,10 @@ final class SnapshotPublisher {
 
     private void publish() {
         gossip = machine.gossip().status();
-        if (!initialSync.isDone()) {
+        if (state.node() == NodeState.ALONE && awaitsMembers.getAsBoolean()) {
+            // The members get as much time to dial this node as a contact gets to respond.
+            onDial();
+        } else if (!initialSync.isDone()) {
             initialSync.onStateChange(state.node(), machine.hasCompletedSync(), context.loop.now());
         }
         if (emitted.isEmpty()) {

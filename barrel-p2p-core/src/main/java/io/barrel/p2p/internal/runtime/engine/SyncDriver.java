@@ -63,6 +63,7 @@ final class SyncDriver implements StorageEffects {
 
     private final Supplier<DurableStates> durableStates;
     private final BooleanSupplier cutOff;
+    private final BooleanSupplier awaitsFormerMembers;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
     private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
@@ -77,14 +78,20 @@ final class SyncDriver implements StorageEffects {
     /** Whether the application has changed a map or a reminder since the start. */
     private boolean tookWrites;
 
-    /** {@code cutOff} tells whether this node has seed nodes, and has reached no other node since its start. */
+    /**
+     * Has no waiting call yet.
+     *
+     * @param cutOff whether this node has seed nodes, and has reached no other node since its start
+     * @param awaitsFormerMembers as {@link NodeEngine#awaitsFormerMembers}
+     */
     SyncDriver(
             NodeContext context,
             StoreWriter store,
             Durability durability,
             Consumer<NodeInput> machine,
             Supplier<DurableStates> durableStates,
-            BooleanSupplier cutOff) {
+            BooleanSupplier cutOff,
+            BooleanSupplier awaitsFormerMembers) {
         this.self = context.self().node();
         this.loop = context.loop;
         this.requests = context.requests;
@@ -92,6 +99,7 @@ final class SyncDriver implements StorageEffects {
         this.durability = durability;
         this.machine = machine;
         this.cutOff = cutOff;
+        this.awaitsFormerMembers = awaitsFormerMembers;
         this.durableStates = durableStates;
         this.log = new SyncLog(self, context.data.path(), loop, context.problems, durableStates);
     }
@@ -270,7 +278,9 @@ final class SyncDriver implements StorageEffects {
         // At the start, the shared store makes up for silent peers.
         boolean loads =
                 durability.isShared() && !durableStates.get().completeNames().contains(stateName);
-        if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
+        if (notice instanceof SyncNotice.TimedOut timedOut && awaitsFormerMembers.getAsBoolean()) {
+            log.onNoMemberReturned(stateName, timedOut);
+        } else if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
             log.report(stateName, notice);
         }
         if (isSynchronized()) {

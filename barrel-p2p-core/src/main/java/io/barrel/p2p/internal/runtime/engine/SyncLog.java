@@ -131,6 +131,17 @@ final class SyncLog {
                 "Start a node that has the rest.");
     }
 
+    /** The node has no seed node, and has waited in vain for the members that it had. That is no problem. */
+    void onNoMemberReturned(String stateName, SyncNotice.TimedOut timedOut) {
+        line(Level.INFO)
+                .log(
+                        "This node had other members when it last ran, and none has dialled it for {}: it continues with"
+                                + " its own {} of {}",
+                        HumanDuration.of(timedOut.millis()),
+                        Problem.count(timedOut.entries(), "entry"),
+                        DurableStates.noun(stateName));
+    }
+
     void onHandedOver(HandOverResult result) {
         String counts = durableStates.get().counts();
         switch (result.outcome()) {

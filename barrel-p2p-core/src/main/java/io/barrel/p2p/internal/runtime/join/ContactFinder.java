@@ -168,6 +168,11 @@ public final class ContactFinder {
         return !reachedAddresses.isEmpty();
     }
 
+    /** Whether one of the searches has started that dial, and waits for its result. */
+    boolean isDialling(DialRequest dial) {
+        return searches.containsKey(dial);
+    }
+
     /** A link came up; does nothing unless one of the searches dialled it. */
     void linkUp(Link link, DialRequest dial) {
         Search search = searches.remove(dial);

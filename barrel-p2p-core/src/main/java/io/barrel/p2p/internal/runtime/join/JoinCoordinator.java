@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
@@ -42,6 +43,7 @@ public final class JoinCoordinator {
     private final Loop loop;
     private final ContactFinder.Source source;
     private final ContactFinder finder;
+    private final SeedRedial redial;
     private final PendingJoins joins;
     private final HyParView membership;
     private final RosterView roster;
@@ -94,6 +96,7 @@ public final class JoinCoordinator {
             ContactFinder.Source source,
             String adviceWhenAlone,
             ContactFinder finder,
+            SeedRedial redial,
             HyParView membership,
             RosterView roster,
             Consumer<MembershipInput> feed,
@@ -103,6 +106,7 @@ public final class JoinCoordinator {
         this.loop = loop;
         this.source = source;
         this.finder = finder;
+        this.redial = redial;
         this.joins = new PendingJoins(loop);
         this.membership = membership;
         this.roster = roster;
@@ -168,12 +172,22 @@ public final class JoinCoordinator {
 
     /** Passes a link that this node has dialled to the search that waits for it. */
     public void linkUp(Link link, DialRequest dial) {
+        if (isOfContact(dial)) {
+            redial.onAnswered(dial, new Peer(link.peer(), link.session().address()));
+        }
         finder.linkUp(link, dial);
     }
 
     /** Passes a failed dial to the search that started it. */
     public void dialFailed(DialRequest dial, DialFailure failure) {
+        if (isOfContact(dial)) {
+            redial.onFailed(dial, failure);
+        }
         finder.dialFailed(dial, failure);
+    }
+
+    private boolean isOfContact(DialRequest dial) {
+        return finder.isDialling(dial) || redial.isDialling(dial);
     }
 
     /** Joins through the first contact of a source that answers. */
@@ -219,8 +233,23 @@ public final class JoinCoordinator {
         }
     }
 
-    /** Tries a contact that was never reached and is not a member, because it may be in another network partition. */
+    /** Tries the contacts that are no members, because they may have restarted or be in another network partition. */
+    public void seekMissingContacts() {
+        seekUnknownContact(found -> {
+            Map<String, String> failures = source.contacts(found);
+            // Outside the search, which ends with the first answer: a node that has left answers for as long as it
+            // runs.
+            Tasks.executeOrDrop(loop, () -> redial.dialMissing(finder::hasReached, membership::knows));
+            return failures;
+        });
+    }
+
+    /** Tries a contact that was never reached and is not a member. */
     public void seekUnknownContact() {
+        seekUnknownContact(source);
+    }
+
+    private void seekUnknownContact(ContactFinder.Source from) {
         Set<NodeId> names = new HashSet<>();
         Set<PeerAddress> addresses = new HashSet<>();
         for (Member member : roster.alive()) {
@@ -231,7 +260,7 @@ public final class JoinCoordinator {
                 || addresses.contains(contact.address())
                 || matches(contact, node -> names.contains(node) || membership.knows(node));
         Consumer<Peer> onReached = contact -> feed.accept(new MembershipInput.ContactReached(contact));
-        finder.find(source, alreadyReached, onReached, tried -> {
+        finder.find(from, alreadyReached, onReached, tried -> {
             log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
             beyondNeighbours = tried.snapshot();
             exhausted.onExhausted(false, tried.refusals());

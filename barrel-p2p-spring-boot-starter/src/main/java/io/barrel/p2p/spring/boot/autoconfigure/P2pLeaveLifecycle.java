@@ -89,6 +89,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
             callback.run();
             return;
         }
+        node.beginStop();
         long deadline = System.nanoTime() + drainTimeout.toNanos();
         within(drainTimeout.toMillis(), this::finish)
                 .handle(P2pLeaveLifecycle::warnOfWork)

@@ -43,8 +43,8 @@ final class Instance {
     /** Whether a probe has ever succeeded. */
     boolean wasReady;
 
-    /** Creates a node that is not started yet. */
-    Instance(Pod pod, Dns.Client dns, @Nullable Database database) {
+    /** Creates a node that is not started yet. With seed nodes, it uses no DNS and has the default readiness. */
+    Instance(Pod pod, Dns.Client dns, List<String> seedNodes, @Nullable Database database) {
         this.pod = pod;
         this.startedAt = pod.host.monotonicMillis();
         BarrelP2pConfig.Builder config = BarrelP2pConfig.builder()
@@ -54,8 +54,11 @@ final class Instance {
                         .cookie(Cookie.of(pod.template.cookie()))
                         .build())
                 .tls(CachedCertificate.of(pod.host.address()))
-                .with(new BootstrapConfig(Dns.READY, EMPTY_WAIT, dns::resolve))
-                .discovery(List.of(dns));
+                .contactNodes(seedNodes);
+        if (seedNodes.isEmpty()) {
+            config.with(new BootstrapConfig(Dns.READY, EMPTY_WAIT, dns::resolve))
+                    .discovery(List.of(dns));
+        }
         if (database != null) {
             int client = database.addClient(pod.template.password());
             SharedStoreConfig store = new SharedStoreConfig(
@@ -73,7 +76,7 @@ final class Instance {
         }
         pod.host.configure(config);
         node = BarrelP2p.create(config.build(), pod.host);
-        readiness = new NodeReadiness(node, application, 1, true);
+        readiness = new NodeReadiness(node, application, seedNodes.isEmpty() ? 1 : 0, true);
         readiness.requireSynchronization(() -> true);
     }
 

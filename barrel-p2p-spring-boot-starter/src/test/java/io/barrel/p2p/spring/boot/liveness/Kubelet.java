@@ -90,7 +90,7 @@ final class Kubelet implements AutoCloseable {
             }
         }
         if (template.defect() != Template.Defect.NO_IMAGE) {
-            pod.startsAt = time.now() + jvmStartMillis();
+            startProcess(pod);
         }
         pods.add(pod);
         story.tell(
@@ -115,6 +115,25 @@ final class Kubelet implements AutoCloseable {
         endProcess(pod);
         setReady(pod, false);
         backOff(pod, "is killed");
+    }
+
+    /** Stops the process of a pod gracefully. The pod keeps its address, as a machine does. */
+    void stopProcess(Pod pod) {
+        Instance instance = pod.instance;
+        pod.instance = null;
+        if (instance != null) {
+            story.tell(pod + " stops");
+            int mark = story.logPosition();
+            instance.node.stop();
+            if (story.hasWarning(mark, "may have the only copy")) {
+                story.tell(pod + " says that it may have the only copy");
+                onStopWithoutHandOver.run();
+            }
+        }
+    }
+
+    void startProcess(Pod pod) {
+        pod.startsAt = time.now() + jvmStartMillis();
     }
 
     /** The pod never answers again, and DNS lists it for good. */
@@ -149,7 +168,8 @@ final class Kubelet implements AutoCloseable {
         releaseKilled();
         for (Pod pod : List.copyOf(pods)) {
             if (pod.stopsAt <= time.now() && !pod.paused && pod.diedAt == Pod.NEVER) {
-                stop(pod);
+                stopProcess(pod);
+                pods.remove(pod);
             } else if (pod.startsAt <= time.now() && !pod.isTerminating()) {
                 start(pod);
             }
@@ -167,25 +187,17 @@ final class Kubelet implements AutoCloseable {
         pod.startsAt = Pod.NEVER;
         pod.host.revive();
         boolean usesDatabase = setup.database() || withDatabase.contains(pod.template.revision());
-        Instance instance = new Instance(pod, dns.new Client(), usesDatabase ? database : null);
+        Instance instance = new Instance(pod, dns.new Client(), seedNodes(), usesDatabase ? database : null);
         pod.instance = instance;
         instance.node.start();
         onStart.accept(instance);
     }
 
-    private void stop(Pod pod) {
-        Instance instance = pod.instance;
-        pod.instance = null;
-        if (instance != null) {
-            story.tell(pod + " stops");
-            int mark = story.logPosition();
-            instance.node.stop();
-            if (story.hasWarning(mark, "may have the only copy")) {
-                story.tell(pod + " says that it may have the only copy");
-                onStopWithoutHandOver.run();
-            }
-        }
-        pods.remove(pod);
+    private List<String> seedNodes() {
+        return pods.stream()
+                .limit(setup.seedNodes())
+                .map(seed -> seed.host.address().toString())
+                .toList();
     }
 
     private void backOff(Pod pod, String event) {

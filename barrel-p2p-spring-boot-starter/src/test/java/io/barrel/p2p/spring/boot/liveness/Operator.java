@@ -50,7 +50,21 @@ final class Operator {
             case DATABASE_ADDED -> databaseAdded();
             case OLD_PODS_RETURN -> oldPodsReturn();
             case UDP_OPENED -> udpOpened();
+            case ONE_SEED_NODE, TWO_SEED_NODES, THREE_SEED_NODES -> seedNodesRestart();
         }
+    }
+
+    private void seedNodesRestart() {
+        // Each node dials its other seed nodes soon after its start, and then no more.
+        cluster.run(random.nextInt(20, 90));
+        List<Pod> seeds = controller.pods().subList(0, setup.seedNodes());
+        for (Pod seed : seeds) {
+            seed.ready = false;
+            kubelet.stopProcess(seed);
+        }
+        cluster.run(random.nextInt(4) == 0 ? random.nextInt(300, 600) : random.nextInt(5, 60));
+        seeds.forEach(kubelet::startProcess);
+        cluster.awaitRecovery(PER_REPLICA);
     }
 
     private void allPodsDie() {

@@ -16,7 +16,11 @@ enum Situation {
     /** Nobody serves until new pods behind blocked UDP have given up waiting. Then the old pods recover first. */
     OLD_PODS_RETURN,
     /** New pods have synchronized with each other when UDP to the old ones is let through. */
-    UDP_OPENED;
+    UDP_OPENED,
+    /** A large cluster has a fixed list of seed nodes. They all stop gracefully, and return. */
+    ONE_SEED_NODE,
+    TWO_SEED_NODES,
+    THREE_SEED_NODES;
 
     /** The nearest setup in which it can happen. */
     Setup adapt(Setup drawn) {
@@ -25,6 +29,9 @@ enum Situation {
             case ALL_PODS_DIE -> drawn.asDeployment(drawn.maxSurge(), true);
             case DATABASE_ADDED, OLD_PODS_RETURN -> drawn.asDeployment(drawn.maxSurge(), false);
             case UDP_OPENED -> drawn.asDeployment(2, false);
+            case ONE_SEED_NODE -> drawn.withSeedNodes(1);
+            case TWO_SEED_NODES -> drawn.withSeedNodes(2);
+            case THREE_SEED_NODES -> drawn.withSeedNodes(3);
         };
     }
 
