@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.client.lock.Lease;
+import io.barrel.p2p.leader.CandidacyOptions;
+import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.Leader;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
@@ -83,18 +85,41 @@ class RefusedNodeClaimsTests {
         assertThat(first.p2p().leaders().isLeader(ELECTION)).isTrue();
     }
 
+    @Test
+    void leaseDecidesAnExclusiveElectionOfARefusedNode() {
+        ExclusiveCluster leased = new ExclusiveCluster(3, 1);
+        cluster = leased.nodes;
+        TestNode node = addRefused();
+        node.p2p()
+                .leaders()
+                .campaign(
+                        ELECTION,
+                        CandidacyOptions.builder()
+                                .guarantee(Guarantee.EXCLUSIVE)
+                                .build());
+
+        leased.advance(MINUTE);
+
+        assertThat(node.p2p().isRefused()).isTrue();
+        assertThat(node.p2p().leaders().isLeader(ELECTION)).isTrue();
+    }
+
     private void start(int count) {
         cluster = TestCluster.builder(3).seed(count).inMemory();
         cluster.nodes().forEach(RefusedNodeClaimsTests::takePart);
         cluster.advance(MINUTE);
         for (int i = 0; i < count; i++) {
-            TestNode node = cluster.add();
-            cluster.crash(node);
-            cluster.clock(node, Duration.ofMinutes(-30));
-            cluster.restart(node);
-            refused.add(node);
-            shards.add(takePart(node));
+            shards.add(takePart(addRefused()));
         }
+    }
+
+    private TestNode addRefused() {
+        TestNode node = cluster.add();
+        cluster.crash(node);
+        cluster.clock(node, Duration.ofMinutes(-30));
+        cluster.restart(node);
+        refused.add(node);
+        return node;
     }
 
     private static ShardGroup takePart(TestNode node) {

@@ -60,6 +60,7 @@ class SeedRedialSimTests {
     }
 
     @Test
+    @Tag("extended")
     void redialAsksNoDiscoveryAndOutlastsItsFailure() {
         start(10, 1);
         cluster.advance(Duration.ofMinutes(10));
@@ -84,6 +85,7 @@ class SeedRedialSimTests {
     }
 
     @Test
+    @Tag("extended")
     void seedNodeThatRefusesIsDialledSlowly() {
         start(10, 1);
         cluster.advance(Duration.ofMinutes(10));
