@@ -30,18 +30,21 @@ final class DeclaredExceptions {
 
     private final List<Class<?>> declared;
     private final JacksonPayloadConverter values;
-    private final Set<Class<?>> warnedTypes;
+    private final Set<Warning> warnings;
+
+    /** What callers lose of an exception: only its inherited fields, or else its class. */
+    record Warning(Class<?> type, boolean onlyInheritedFields) {}
 
     /**
      * Reads the exceptions that a method declares.
      *
-     * @param warnedTypes exceptions for which the log already has a warning that they cannot be written or created
+     * @param warnings those that the log already has
      */
-    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Class<?>> warnedTypes) {
+    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Warning> warnings) {
         this.declared =
                 method.exceptions().stream().filter(type -> !ANY.contains(type)).toList();
         this.values = values;
-        this.warnedTypes = warnedTypes;
+        this.warnings = warnings;
     }
 
     /** Names the declared classes that cannot be created from their data. */
@@ -87,7 +90,7 @@ final class DeclaredExceptions {
     }
 
     private void warnOfUnwritten(Throwable failure, String reason) {
-        if (warnedTypes.add(failure.getClass())) {
+        if (warnings.add(new Warning(failure.getClass(), false))) {
             logger.atWarn()
                     .addKeyValue("reason", reason)
                     .log(
@@ -119,28 +122,63 @@ final class DeclaredExceptions {
             return failure;
         }
         try {
-            ExceptionEnvelope envelope = ExceptionEnvelope.read(RawPayload.bytes(remote.payload()));
-            for (String name : envelope.types()) {
-                Class<?> type = find(name);
-                Throwable created = type == null ? null : new ExceptionFactory(type, values).create(envelope, remote);
-                if (created != null) {
-                    return created;
-                }
-                if (type != null && warnedTypes.add(type)) {
-                    logger.atWarn()
-                            .addKeyValue("node", remote.node())
-                            .log(
-                                    "{} cannot be created from the data that {} sent, and callers get a more general"
-                                            + " exception: {}",
-                                    type.getName(),
-                                    remote.node(),
-                                    "give the parameters of a constructor the names of its fields");
-                }
-            }
+            return create(ExceptionEnvelope.read(RawPayload.bytes(remote.payload())), remote);
         } catch (PayloadException | RuntimeException | LinkageError e) {
             logger.debug("The failure that {} sent cannot be read", remote.node(), ConversionFailures.redact(e));
+            return failure;
         }
-        return failure;
+    }
+
+    /** Prefers a superclass that loses no inherited fields to a class that is created from the message alone. */
+    private Throwable create(ExceptionEnvelope envelope, RemoteErrorException remote) {
+        List<Class<?>> failed = new ArrayList<>();
+        for (String name : envelope.types()) {
+            Class<?> type = find(name);
+            if (type != null) {
+                Throwable created = new ExceptionFactory(type, values).create(envelope, remote);
+                if (created != null) {
+                    failed.forEach(subclass -> warnOfUncreated(subclass, remote));
+                    return created;
+                }
+                failed.add(type);
+            }
+        }
+        for (Class<?> type : failed) {
+            Throwable created = envelope.inheritedState()
+                    ? new ExceptionFactory(type, values).createFromMessage(envelope, remote)
+                    : null;
+            if (created != null) {
+                warnOfUnsetFields(type, remote);
+                return created;
+            }
+            warnOfUncreated(type, remote);
+        }
+        return remote;
+    }
+
+    private void warnOfUncreated(Class<?> type, RemoteErrorException remote) {
+        if (warnings.add(new Warning(type, false))) {
+            logger.atWarn()
+                    .addKeyValue("node", remote.node())
+                    .log(
+                            "{} cannot be created from the data that {} sent, and callers get a more general"
+                                    + " exception: {}",
+                            type.getName(),
+                            remote.node(),
+                            "give the parameters of a constructor the names of its fields");
+        }
+    }
+
+    private void warnOfUnsetFields(Class<?> type, RemoteErrorException remote) {
+        if (warnings.add(new Warning(type, true))) {
+            logger.atWarn()
+                    .addKeyValue("node", remote.node())
+                    .log(
+                            "{} is created from the message that {} sent, so its inherited fields are unset: keep"
+                                    + " their values in properties of that class, and pass them on in its constructor",
+                            type.getName(),
+                            remote.node());
+        }
     }
 
     /**

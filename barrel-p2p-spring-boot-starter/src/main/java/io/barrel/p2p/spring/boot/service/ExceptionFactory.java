@@ -65,10 +65,15 @@ final class ExceptionFactory {
                 .sorted(Comparator.comparingInt(Candidate::sentCount).reversed())
                 .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
                 .findFirst()
-                .or(() -> MessageConstructors.of(type)
-                        .filter(creator -> !envelope.inheritedState())
-                        .map(creator -> new Candidate(creator, Collections.singletonList(envelope.message()), 1, true))
-                        .map(candidate -> create(candidate, envelope, cause)))
+                .orElseGet(() -> envelope.inheritedState() ? null : createFromMessage(envelope, cause));
+    }
+
+    /** As {@link #create}, but only with {@link MessageConstructors}, which leave {@link InheritedState} unset. */
+    @Nullable
+    Throwable createFromMessage(ExceptionEnvelope envelope, Throwable cause) {
+        return MessageConstructors.of(type)
+                .map(creator -> new Candidate(creator, Collections.singletonList(envelope.message()), 1, true))
+                .map(candidate -> create(candidate, envelope, cause))
                 .orElse(null);
     }
 

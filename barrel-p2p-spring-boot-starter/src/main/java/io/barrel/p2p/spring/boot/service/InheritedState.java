@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fields that an exception inherits from a library, such as the SQL state of an {@code SQLException}. They are not
- * sent, so {@link MessageConstructors} may create only an exception in which they are unset. Any thread.
+ * sent, so an exception in which they are set is created from its message only if no declared type can be rebuilt. Any
+ * thread.
  */
 final class InheritedState {
 

@@ -19,12 +19,12 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Writes and reads calls and results as JSON. A call is <code>{"method":"price","arguments":["tea"]}</code>; a result
  * is the value, {@code null} for {@code void}. Types are those that the methods declare; the JSON contains no types.
- * Any thread may call it; the types that were warned of are in a concurrent set.
+ * Any thread may call it; the warnings that were logged are in a concurrent set.
  */
 final class JsonCalls {
 
     private final JacksonPayloadConverter values;
-    private final Set<Class<?>> warnedTypes = ConcurrentHashMap.newKeySet();
+    private final Set<DeclaredExceptions.Warning> warnings = ConcurrentHashMap.newKeySet();
 
     JsonCalls(JsonMapper mapper, BeanFactory beans) {
         this.values = new JacksonPayloadConverter(mapper, beans);
@@ -68,7 +68,7 @@ final class JsonCalls {
 
     /** The exceptions that a method declares. */
     DeclaredExceptions exceptions(ServiceMethod method) {
-        return new DeclaredExceptions(method, values, warnedTypes);
+        return new DeclaredExceptions(method, values, warnings);
     }
 
     /** Reads the result of a method. Throws a {@code JacksonException} if that is not of the type. */

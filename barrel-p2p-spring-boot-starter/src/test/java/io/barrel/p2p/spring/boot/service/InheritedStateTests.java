@@ -11,21 +11,26 @@ import jakarta.standin.ResponseException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.util.HashSet;
 import java.util.stream.Stream;
 import javax.naming.NamingException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.AuthenticationException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Declared exceptions that have no fitting constructor, and whose only fields are those of a library. */
 @SuppressWarnings("serial")
+@ExtendWith(OutputCaptureExtension.class)
 class InheritedStateTests {
 
     private final DeclaredExceptions exceptions = new DeclaredExceptions(
@@ -37,7 +42,7 @@ class InheritedStateTests {
 
         void book()
                 throws RetryException, RejectedException, CutOffException, BarredException, NoOrderException,
-                        LookupException;
+                        LookupException, NoInvoiceException;
     }
 
     static class RetryException extends SQLTransientException {
@@ -91,6 +96,22 @@ class InheritedStateTests {
         }
     }
 
+    static class NoInvoiceException extends NoSuchFileException {
+
+        NoInvoiceException(long order) {
+            super("invoice-" + order + ".pdf", null, "archived");
+        }
+    }
+
+    static class RejectedForGoodException extends RejectedException {
+
+        final Thread unsent = Thread.currentThread();
+
+        RejectedForGoodException(int code) {
+            super(code);
+        }
+    }
+
     static class BarredForGoodException extends BarredException {
 
         final Thread unsent = Thread.currentThread();
@@ -123,13 +144,39 @@ class InheritedStateTests {
         BarredException barred = new BarredException(7);
         barred.setAuthenticationRequest(new TestingAuthenticationToken("ann", "secret"));
         return Stream.of(
-                new RejectedException(5), chained, new CutOffException(512), barred, new NoOrderException(409));
+                new RejectedException(5),
+                chained,
+                new CutOffException(512),
+                barred,
+                new NoOrderException(409),
+                new NoInvoiceException(7));
     }
 
     @ParameterizedTest
     @MethodSource("withState")
-    void exceptionDoesNotArriveWithoutItsState(Throwable thrown) {
-        assertThat(send(thrown)).isInstanceOf(RemoteErrorException.class);
+    void exceptionWhoseStateNoDeclaredTypeRestoresIsCreatedFromItsMessage(Throwable thrown) {
+        assertThat(send(thrown)).hasSameClassAs(thrown).hasMessage(thrown.getMessage());
+    }
+
+    @Test
+    void unsetFieldsAreLoggedOnce(CapturedOutput output) {
+        send(new RejectedException(0));
+        assertThat(output).doesNotContain("inherited fields are unset");
+
+        send(new RejectedException(5));
+        assertThat(send(new RejectedException(5))).extracting("errorCode").isEqualTo(0);
+
+        assertThat(output)
+                .containsOnlyOnce(RejectedException.class.getName()
+                        + " is created from the message that a@b sent, so its inherited fields are unset")
+                .doesNotContain("more general exception");
+    }
+
+    @Test
+    void subclassWithFieldsArrivesAsTheSuperclassThatIsCreatedFromItsMessage(CapturedOutput output) {
+        assertThat(send(new RejectedForGoodException(5))).isExactlyInstanceOf(RejectedException.class);
+
+        assertThat(output).contains(RejectedForGoodException.class.getName() + " cannot be created");
     }
 
     static Stream<Throwable> withoutState() {
