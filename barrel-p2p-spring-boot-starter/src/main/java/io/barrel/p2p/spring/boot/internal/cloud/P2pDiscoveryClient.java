@@ -1,32 +1,39 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
+import io.barrel.p2p.spring.boot.internal.cloud.RegistryAnswers.Reply;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.util.CollectionUtils;
 
-/** Finds the members' web endpoints. Any thread; it blocks only in the clients that it yields to. */
+/** Finds the members' web endpoints. Any thread; it waits only for the clients that it yields to. */
 public final class P2pDiscoveryClient implements DiscoveryClient {
 
     private final WebInstances instances;
     private final int order;
     private final List<DiscoveryClient> preferred;
-    private final RegistryMisses misses = new RegistryMisses(System::nanoTime);
+    private final RegistryAnswers answers;
 
     /** Creates a client with the given order among the application's discovery clients. */
     public P2pDiscoveryClient(WebInstances instances, int order) {
-        this(instances, order, List.of());
+        this(instances, order, List.of(), new RegistryAnswers(System::nanoTime));
     }
 
-    private P2pDiscoveryClient(WebInstances instances, int order, List<DiscoveryClient> preferred) {
+    private P2pDiscoveryClient(
+            WebInstances instances, int order, List<DiscoveryClient> preferred, RegistryAnswers answers) {
         this.instances = instances;
         this.order = order;
         this.preferred = preferred;
+        this.answers = answers;
     }
 
     /** A client that returns the instances of the first of those clients that knows a name of the cluster too. */
-    P2pDiscoveryClient yieldingTo(List<DiscoveryClient> others) {
-        return others.isEmpty() ? this : new P2pDiscoveryClient(instances, order, others);
+    P2pDiscoveryClient yieldingTo(List<DiscoveryClient> others, RegistryAnswers theirAnswers) {
+        return new P2pDiscoveryClient(instances, order, others, theirAnswers);
     }
 
     @Override
@@ -37,12 +44,26 @@ public final class P2pDiscoveryClient implements DiscoveryClient {
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
         List<ServiceInstance> members = List.copyOf(instances.of(serviceId));
-        if (members.isEmpty() || preferred.isEmpty() || !misses.shouldAsk(serviceId)) {
+        if (members.isEmpty() || preferred.isEmpty()) {
             return members;
         }
-        List<ServiceInstance> listed = listedByOthers(serviceId);
-        misses.onAnswer(serviceId, !listed.isEmpty());
-        return listed.isEmpty() ? members : listed;
+        List<ServiceInstance> listed = await(answers.replyFor(serviceId, () -> listedByOthers(serviceId)));
+        // Calls share an answer, and a caller may sort the list that it gets.
+        return listed.isEmpty() ? members : new ArrayList<>(listed);
+    }
+
+    private static List<ServiceInstance> await(Reply reply) {
+        try {
+            return reply.listed().get(reply.patience().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            // The question stays open, and its answer counts for later calls.
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("A question always completes normally", e);
+        }
     }
 
     private List<ServiceInstance> listedByOthers(String serviceId) {
@@ -53,7 +74,7 @@ public final class P2pDiscoveryClient implements DiscoveryClient {
                     return listed;
                 }
             } catch (RuntimeException e) {
-                RegistryMisses.logFailure(other.description(), serviceId, e);
+                RegistryQuestion.logFailure(other.description(), serviceId, e);
             }
         }
         return List.of();

@@ -1,0 +1,39 @@
+package io.barrel.p2p.spring.boot.internal.cloud;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * A client behind the cluster's in the reactive composite. That composite subscribes to its next client while one is
+ * still waiting, and takes the first instance or error of any. So this one leaves the cluster's names to the cluster.
+ */
+record HeldBackClient(ReactiveDiscoveryClient client, P2pReactiveDiscoveryClient cluster)
+        implements ReactiveDiscoveryClient {
+
+    @Override
+    public Flux<ServiceInstance> getInstances(String serviceId) {
+        return cluster.instancesOr(serviceId, () -> client.getInstances(serviceId));
+    }
+
+    @Override
+    public Flux<String> getServices() {
+        return client.getServices();
+    }
+
+    @Override
+    public Mono<Void> reactiveProbe() {
+        return client.reactiveProbe();
+    }
+
+    @Override
+    public String description() {
+        return client.description();
+    }
+
+    @Override
+    public int getOrder() {
+        return client.getOrder();
+    }
+}
