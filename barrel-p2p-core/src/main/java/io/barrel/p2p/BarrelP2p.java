@@ -331,7 +331,8 @@ public final class BarrelP2p implements AutoCloseable {
     /**
      * Hands jobs, shards and leaderships over to other nodes before a graceful shutdown. The node starts no more jobs
      * and waits for those that are running. Then it gives up its shards and leaderships, when the application has
-     * finished its work there. {@link #stop} does not wait for any of it.
+     * finished its work there. {@link #stop} does not wait for any of it. Cancelling or completing the returned
+     * future ends only the caller's wait.
      *
      * @return completes when all is handed over; at once if the node is not running
      */

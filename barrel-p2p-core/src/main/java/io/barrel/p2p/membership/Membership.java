@@ -2,7 +2,10 @@ package io.barrel.p2p.membership;
 
 import java.util.concurrent.CompletionStage;
 
-/** The overlay as this node sees it. Thread-safe; no method blocks. */
+/**
+ * The overlay as this node sees it. Thread-safe; no method blocks. Cancelling or completing the future of a join or a
+ * leave ends only the caller's wait.
+ */
 public interface Membership {
 
     /** The current views. Empty while the node is stopped. */

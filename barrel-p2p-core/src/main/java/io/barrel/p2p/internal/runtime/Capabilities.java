@@ -306,11 +306,15 @@ public final class Capabilities implements Capability {
         stopOrder.forEach(Capability::onStopped);
     }
 
-    /** Waits for the jobs that run, and then hands shards and leaderships over. */
+    /**
+     * Waits for the jobs that run, and then hands shards and leaderships over. Returns a copy, because a stage that its
+     * caller has completed skips its step.
+     */
     public CompletionStage<Void> retire() {
         return schedules
                 .retire(reminders.isHandling())
-                .thenCompose(done -> CompletableFuture.allOf(shards.retire(), leaders.retire()));
+                .thenCompose(done -> CompletableFuture.allOf(shards.retire(), leaders.retire()))
+                .copy();
     }
 
     /** As {@link #retire()}, but abandons the shards and fails after the timeout. */

@@ -547,8 +547,11 @@ public final class NodeEngine
     public CompletionStage<Views> leave() {
         // At once, because a stop may follow before the node has left.
         formerMembers.onChanged(false);
-        return context.requests.awaitable(
-                broadcasts.whenDrained().thenCompose(done -> joinLeave.leave(2 * GRACE_MILLIS)));
+        // A copy, because a stage that the caller has completed skips its step.
+        return context.requests.awaitable(broadcasts
+                .whenDrained()
+                .thenCompose(done -> joinLeave.leave(2 * GRACE_MILLIS))
+                .copy());
     }
 
     private boolean isCutOff() {
