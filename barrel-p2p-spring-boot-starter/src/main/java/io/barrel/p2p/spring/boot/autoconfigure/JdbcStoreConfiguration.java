@@ -1,12 +1,12 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Dialect;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcSharedStore;
+import io.barrel.p2p.spring.boot.internal.jdbc.PoolCheck;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
@@ -14,7 +14,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps maps, reminders and jobs in the application's database. */
@@ -51,23 +50,8 @@ final class JdbcStoreConfiguration {
             if (!TrainingRun.isActive()) {
                 // Says why, if the database is down or not supported.
                 database.dialect();
-                requireSecondConnection(database);
+                PoolCheck.requireSecondConnection(database);
             }
         };
-    }
-
-    /** The store keeps a connection, so a pool of one would leave none to the application. */
-    private static void requireSecondConnection(Database database) {
-        database.autoCommit(first -> {
-            try {
-                return database.autoCommit(second -> true);
-            } catch (CannotGetJdbcConnectionException e) {
-                throw new InvalidConfigurationException(
-                        "jdbc.store.enabled",
-                        true,
-                        "holds one connection of the pool, and the pool has no second one: increase the pool size",
-                        e);
-            }
-        });
     }
 }

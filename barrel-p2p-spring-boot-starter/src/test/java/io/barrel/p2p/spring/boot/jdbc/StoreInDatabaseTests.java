@@ -23,12 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
@@ -221,5 +223,40 @@ class StoreInDatabaseTests {
     void poolOfOneStopsTheStart() {
         assertThatThrownBy(() -> start(WebApplicationType.NONE, "node", "shop.pool=1"))
                 .hasMessageContaining("holds one connection of the pool");
+    }
+
+    /** A pool of the default size, whose server has one connection left. */
+    static class CrowdedServer {
+
+        @Bean
+        HikariDataSource dataSource(@Value("${shop.url}") String url, @Value("${shop.answer}") String answer) {
+            AtomicBoolean taken = new AtomicBoolean();
+            HikariDataSource pool = new HikariDataSource();
+            pool.setConnectionTimeout(250);
+            pool.setDataSource(new DriverManagerDataSource(url) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (taken.getAndSet(true)) {
+                        throw answer.isEmpty() ? new SQLException() : new SQLException(answer, "53300");
+                    }
+                    return super.getConnection();
+                }
+            });
+            return pool;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"too many connections, too many connections", "'', 'total=1, active=1'"})
+    void serverWithOneConnectionLeftIsNotBlamedOnThePoolSize(String answer, String named) {
+        assertThatThrownBy(() -> NodeApplication.start(
+                        WebApplicationType.NONE,
+                        List.of(CrowdedServer.class),
+                        directory,
+                        "shop.url=" + url,
+                        "shop.answer=" + answer,
+                        "barrel.p2p.jdbc.enabled=true"))
+                .hasMessageContaining(named)
+                .hasMessageNotContaining("increase the pool size");
     }
 }

@@ -108,7 +108,7 @@ public final class RunAdmission implements AutoCloseable {
     }
 
     /** The size of the pool behind a data source; 0 if it is unknown. */
-    private static int poolSize(DataSource dataSource) {
+    static int poolSize(DataSource dataSource) {
         for (Map.Entry<String, String> known : POOLS.entrySet()) {
             try {
                 Class<?> type = ClassUtils.forName(known.getKey(), null);
