@@ -21,6 +21,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.MethodValidationAdapter;
 import org.springframework.validation.method.MethodValidationResult;
@@ -38,6 +39,7 @@ import org.springframework.validation.method.ParameterValidationResult;
 final class ArgumentValidation {
 
     private static final String VALIDATOR = "jakarta.validation.Validator";
+    private static final String OPTIONAL = "org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
 
     private final BeanFactory beans;
     private final String name;
@@ -82,8 +84,16 @@ final class ArgumentValidation {
             return null;
         }
         ObjectProvider<?> present = beans.getBeanProvider(ClassUtils.resolveClassName(VALIDATOR, classes));
-        Object validator = present.orderedStream().findFirst().orElse(null);
+        Object validator = present.orderedStream()
+                .filter(ArgumentValidation::hasProvider)
+                .findFirst()
+                .orElse(null);
         return validator == null ? null : new ArgumentValidation(beans, name, type, method, validator);
+    }
+
+    /** With only the API of Jakarta Validation, Spring MVC and WebFlux define a validator that supports nothing. */
+    private static boolean hasProvider(Object validator) {
+        return !validator.getClass().getName().equals(OPTIONAL) || ((Validator) validator).supports(Object.class);
     }
 
     /** The validation groups of {@link Validated} on the method or its class; empty for the default group. */
