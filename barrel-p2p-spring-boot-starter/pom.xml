@@ -308,6 +308,14 @@
                         </exclusion>
                     </exclusions>
                 </dependency>
+                <!-- Actuator runs on it only where a test hides Spring MVC. -->
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-jersey</artifactId>
+                    <!-- The version that Spring Boot 4.1.4 manages did not resolve. -->
+                    <version>4.1.3</version>
+                    <scope>test</scope>
+                </dependency>
                 <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-actuator</artifactId>

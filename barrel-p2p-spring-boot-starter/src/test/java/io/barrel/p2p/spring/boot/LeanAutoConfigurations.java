@@ -10,7 +10,7 @@ import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Imports what {@code @EnableAutoConfiguration} does, except for what slows every start and few tests need: Spring
- * Cloud, Spring Boot's diagnostic endpoints, and the meters and health of the JVM and the machine.
+ * Cloud, Jackson 2, Spring Boot's diagnostic endpoints, and the meters and health of the JVM and the machine.
  */
 public class LeanAutoConfigurations extends AutoConfigurationImportSelector {
 
@@ -19,7 +19,7 @@ public class LeanAutoConfigurations extends AutoConfigurationImportSelector {
                 (Beans|Report|Environment|Loggers|LogFileWeb|HeapDumpWeb|ThreadDump|Sbom|Startup|Shutdown)Endpoint
                 | (Mappings|HttpExchanges)(Endpoint)?
                 | (Jvm|System|Logback|Ssl|TaskExecutor|Tomcat)Metrics
-                | DiskSpaceHealthContributor
+                | DiskSpaceHealthContributor | Jackson2Endpoint
             )AutoConfiguration)
             """, Pattern.COMMENTS);
 

@@ -29,7 +29,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 class OptionalDependenciesIT {
 
     private static final String ACTUATOR = "spring-boot-actuator(-autoconfigure)?";
-    private static final String WEB_SERVERS = "spring-boot-(tomcat|servlet|webmvc|webflux|reactor-netty|http-.*)";
+    private static final String WEB_SERVERS =
+            "spring-boot-(tomcat|servlet|webmvc|webflux|jersey|reactor-netty|http-.*)|jersey-.*";
     private static final String CLOUD = "spring-cloud-.*";
 
     /** The jars that cannot be present without a dependency, as patterns of their artifact ids. */
@@ -43,7 +44,9 @@ class OptionalDependenciesIT {
                     "reactor-core",
                     "reactor-.*|spring-(boot-reactor.*|boot-webflux|webflux|graphql|cloud-loadbalancer)"),
             Map.entry("shedlock-core", "shedlock-.*"),
-            Map.entry("jakarta.servlet-api", "tomcat-.*|spring-boot-(tomcat|servlet|webmvc)|spring-webmvc"),
+            Map.entry(
+                    "jakarta.servlet-api",
+                    "tomcat-.*|jersey-.*|spring-boot-(tomcat|servlet|webmvc|jersey)|spring-webmvc"),
             Map.entry("spring-boot-jackson", "jackson-.*"));
 
     /** Spring Framework itself needs the first, and nothing reads the second at run time. */

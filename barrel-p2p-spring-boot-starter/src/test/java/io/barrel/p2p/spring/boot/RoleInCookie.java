@@ -5,7 +5,9 @@ import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -20,8 +22,11 @@ public class RoleInCookie {
 
     @Bean
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-    Filter login() {
-        return (request, response, chain) -> chain.doFilter(new User((HttpServletRequest) request), response);
+    FilterRegistrationBean<Filter> login() {
+        FilterRegistrationBean<Filter> login = new FilterRegistrationBean<>(
+                (request, response, chain) -> chain.doFilter(new User((HttpServletRequest) request), response));
+        login.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return login;
     }
 
     @Bean

@@ -45,17 +45,15 @@ final class CsrfHint {
 
     /** Answers in place of the container's error page, unless a page is asked for. */
     @Order(ORDER)
-    record InServlet(Supplier<@Nullable String> endpoint) implements Filter {
+    record InServlet(ServletEndpointPath endpoint) implements Filter {
 
         @Override
         public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
                 throws IOException, ServletException {
-            String root = endpoint.get();
-            if (root == null
-                    || !(request instanceof HttpServletRequest http)
+            if (!(request instanceof HttpServletRequest http)
                     || !RequestRules.isWrite(http.getMethod())
                     || String.valueOf(http.getHeader("Accept")).contains(MediaType.TEXT_HTML_VALUE)
-                    || !ServletEndpointFilter.isWithin(root, http)) {
+                    || endpoint.match(http) == null) {
                 chain.doFilter(request, response);
                 return;
             }

@@ -14,8 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
-import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.InvalidMediaTypeException;
@@ -31,18 +29,15 @@ import org.springframework.util.MimeTypeUtils;
 final class JerseyAdapter {
 
     private final List<MediaType> produced;
-    private final int filterOrder;
+    private final JerseyFilters filters;
 
-    JerseyAdapter(EndpointMediaTypes types, Environment environment) {
+    JerseyAdapter(EndpointMediaTypes types, JerseyFilters filters) {
         this.produced = MediaType.parseMediaTypes(types.getProduced());
-        this.filterOrder = "filter".equalsIgnoreCase(environment.getProperty("spring.jersey.type"))
-                ? environment.getProperty("spring.jersey.filter.order", Integer.class, 0) - 1
-                : Ordered.LOWEST_PRECEDENCE;
+        this.filters = filters;
     }
 
-    /** The last order at which a filter runs. If Jersey is a filter itself, it ends the chain. */
-    int filterOrder() {
-        return filterOrder;
+    JerseyFilters filters() {
+        return filters;
     }
 
     /**

@@ -68,7 +68,18 @@ public class P2pEndpoint {
      */
     static Supplier<@Nullable String> path(ObjectProvider<PathMappedEndpoints> paths) {
         SingletonSupplier<Optional<String>> path = SingletonSupplier.of(
-                () -> Optional.ofNullable(paths.getIfAvailable()).map(all -> all.getPath(ID)));
+                () -> Optional.ofNullable(paths.getIfAvailable()).map(P2pEndpoint::path));
         return () -> path.obtain().orElse(null);
+    }
+
+    /**
+     * Spring Boot reports the slashes around a path mapping, but serves the endpoint without them. The mapping "/"
+     * keeps its slash, or the paths of all other endpoints would count as this one's.
+     */
+    private static @Nullable String path(PathMappedEndpoints all) {
+        String path = all.getPath(ID);
+        return path == null || "/".equals(all.getRootPath(ID))
+                ? path
+                : path.replace("//", "/").replaceFirst("/$", "");
     }
 }

@@ -1,17 +1,20 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /** What the {@code p2p} endpoint needs of the web server that serves the actuator, be it the application's or not. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
@@ -21,16 +24,21 @@ public final class P2pManagementConfiguration {
 
     @Bean
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    ServletEndpointPath p2pEndpointPath(
+            ObjectProvider<PathMappedEndpoints> paths, ObjectProvider<JerseyAdapter> jersey) {
+        return new ServletEndpointPath(
+                P2pEndpoint.path(paths), () -> paths.getObject().getAllPaths(), jersey.getIfAvailable());
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
     ServletEndpointFilter p2pEndpointFilter(
-            ObjectProvider<PathMappedEndpoints> paths,
+            ServletEndpointPath path,
             ObjectProvider<RequestRules> rules,
             ObjectProvider<Uploads> uploads,
             ObjectProvider<JerseyAdapter> jersey) {
         return new ServletEndpointFilter(
-                P2pEndpoint.path(paths),
-                rules::getObject,
-                uploads.getIfAvailable(Uploads::new),
-                jersey.getIfAvailable());
+                path, rules::getObject, uploads.getIfAvailable(Uploads::new), jersey.getIfAvailable());
     }
 
     /** Without Spring MVC, Actuator runs on Jersey. */
@@ -38,13 +46,24 @@ public final class P2pManagementConfiguration {
     @ConditionalOnClass(name = "org.springframework.http.MediaType")
     @ConditionalOnMissingBean(type = "org.springframework.web.servlet.DispatcherServlet")
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
-    JerseyAdapter p2pJerseyAdapter(ObjectProvider<EndpointMediaTypes> types, Environment environment) {
-        return new JerseyAdapter(types.getIfAvailable(() -> EndpointMediaTypes.DEFAULT), environment);
+    JerseyAdapter p2pJerseyAdapter(ObjectProvider<EndpointMediaTypes> types, ListableBeanFactory beans) {
+        return new JerseyAdapter(types.getIfAvailable(() -> EndpointMediaTypes.DEFAULT), JerseyFilters.of(beans));
+    }
+
+    /** Jersey needs the filter for forwarded requests too. */
+    @SuppressWarnings("UnnecessaryMethodReference") // a registration of the bean itself would replace its default one
+    @Bean(JerseyFilters.FORWARD_FILTER)
+    @ConditionalOnBean(JerseyAdapter.class)
+    FilterRegistrationBean<Filter> p2pForwardFilter(ServletEndpointFilter filter) {
+        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter::doFilter);
+        registration.setDispatcherTypes(DispatcherType.FORWARD);
+        registration.setOrder(filter.getOrder());
+        return registration;
     }
 
     @Bean
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
-    CsrfHint.InServlet p2pCsrfHint(ObjectProvider<PathMappedEndpoints> paths) {
-        return new CsrfHint.InServlet(P2pEndpoint.path(paths));
+    CsrfHint.InServlet p2pCsrfHint(ServletEndpointPath path) {
+        return new CsrfHint.InServlet(path);
     }
 }

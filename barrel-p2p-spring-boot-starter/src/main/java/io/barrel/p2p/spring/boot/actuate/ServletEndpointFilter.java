@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.actuate.ServletEndpointPath.Match;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import jakarta.servlet.Filter;
@@ -19,14 +20,14 @@ import org.springframework.http.MediaType;
 /** Applies {@link RequestRules} and {@link Uploads} in servlet containers, after the application's security. */
 final class ServletEndpointFilter implements Filter, Ordered {
 
-    private final Supplier<@Nullable String> endpoint;
+    private final ServletEndpointPath endpoint;
     private final Supplier<RequestRules> rules;
     private final Uploads uploads;
     private final @Nullable JerseyAdapter jersey;
 
-    /** The endpoint's path is null if it is not exposed, and then there are no rules. Spring MVC needs no adapter. */
+    /** Spring MVC needs no adapter. */
     ServletEndpointFilter(
-            Supplier<@Nullable String> endpoint,
+            ServletEndpointPath endpoint,
             Supplier<RequestRules> rules,
             Uploads uploads,
             @Nullable JerseyAdapter jersey) {
@@ -38,18 +39,18 @@ final class ServletEndpointFilter implements Filter, Ordered {
 
     @Override
     public int getOrder() {
-        return jersey == null ? LOWEST_PRECEDENCE : jersey.filterOrder();
+        return jersey == null ? LOWEST_PRECEDENCE : jersey.filters().orderBefore();
     }
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        String root = endpoint.get();
-        if (root != null && request instanceof HttpServletRequest http && isWithin(root, http)) {
+        Match match = request instanceof HttpServletRequest http ? endpoint.match(http) : null;
+        if (match != null) {
             FilterChain next =
-                    jersey == null ? chain : jersey.before(chain, path(http).equals(root));
+                    jersey == null ? chain : jersey.before(chain, match.path().equals(match.root()));
             try {
-                filter(root, http, (HttpServletResponse) response, next);
+                filter(match.root(), match.path(), (HttpServletRequest) request, (HttpServletResponse) response, next);
             } catch (P2pOperationException e) {
                 refuse((HttpServletResponse) response, e);
             }
@@ -58,11 +59,12 @@ final class ServletEndpointFilter implements Filter, Ordered {
         }
     }
 
-    private void filter(String root, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+    private void filter(
+            String root, String path, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String method = request.getMethod();
         String rawPath = request.getRequestURI();
-        if (method.equals("GET") && path(request).equals(root + "/") && rawPath.endsWith(root + "/")) {
+        if (method.equals("GET") && path.equals(root + "/") && rawPath.endsWith(root + "/")) {
             response.setStatus(HttpServletResponse.SC_FOUND);
             response.setHeader(HttpHeaders.LOCATION, RequestRules.redirect(rawPath, request.getQueryString()));
             return;
@@ -73,12 +75,12 @@ final class ServletEndpointFilter implements Filter, Ordered {
         if (rules.get().isMisdirected(target) && request.getProtocol().equals("HTTP/1.1")) {
             response.setHeader(HttpHeaders.CONNECTION, "close");
         }
-        if (!path(request).equals(root) || rawPath.contains(root + "/")) {
+        if (!path.equals(root) || rawPath.contains(root + "/")) {
             rules.get().check(method, rawPath, target);
         }
         if (!method.equals("POST")) {
             chain.doFilter(request, response);
-        } else if (Uploads.isUpload(root, path(request), request.getContentType())) {
+        } else if (Uploads.isUpload(root, path, request.getContentType())) {
             String key = uploads.begin(request::getInputStream);
             try {
                 chain.doFilter(new JsonRequest(request, Uploads.json(key)), response);
@@ -103,18 +105,6 @@ final class ServletEndpointFilter implements Filter, Ordered {
             }
         }
         throw RequestRules.tooLarge();
-    }
-
-    /** The container decodes and normalizes the path; Spring MVC matches it with its dot segments. */
-    static boolean isWithin(String root, HttpServletRequest request) {
-        return (path(request) + "/").startsWith(root + "/")
-                || request.getRequestURI().startsWith(request.getContextPath() + root + "/");
-    }
-
-    /** The path of a request within Spring MVC or Jersey, which has a path of its own or serves all paths. */
-    private static String path(HttpServletRequest request) {
-        String info = request.getPathInfo();
-        return info == null ? request.getServletPath() : info;
     }
 
     static void refuse(HttpServletResponse response, P2pOperationException refusal) throws IOException {

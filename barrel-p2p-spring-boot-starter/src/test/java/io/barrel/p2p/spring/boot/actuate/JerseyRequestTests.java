@@ -10,8 +10,10 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.glassfish.jersey.servlet.ServletContainer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,14 +21,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.core.Ordered;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockServletContext;
+import org.springframework.web.filter.CharacterEncodingFilter;
 import org.springframework.web.servlet.DispatcherServlet;
 
 /** What the endpoint's filter passes on in an application without Spring MVC, where Actuator runs on Jersey. */
@@ -95,10 +100,12 @@ class JerseyRequestTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"filter, 6", "servlet, " + Ordered.LOWEST_PRECEDENCE})
-    void filterIsTheLastBeforeJersey(String type, int order) {
-        TestPropertyValues.of("spring.jersey.type=" + type, "spring.jersey.filter.order=7")
-                .applyTo(context);
+    @CsvSource({"true, 6", "false, " + Ordered.LOWEST_PRECEDENCE})
+    void filterIsTheLastBeforeJersey(boolean jerseyIsAFilter, int order) {
+        FilterRegistrationBean<Filter> other =
+                new FilterRegistrationBean<>(jerseyIsAFilter ? new ServletContainer() : new CharacterEncodingFilter());
+        other.setOrder(7);
+        context.registerBean(FilterRegistrationBean.class, () -> other);
 
         assertThat(filter())
                 .isInstanceOfSatisfying(
@@ -110,6 +117,18 @@ class JerseyRequestTests {
         assertThat(headersBehindFilter(request("DELETE", "/schedules/a%2541"))).isEmpty();
 
         assertThat(response.getContentAsString()).contains("ambiguous_path");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/actuator/rotate/identity, true", "/actuator/loggers/shop, false", "/orders, false"})
+    void endpointAtTheBasePathLeavesOtherPathsAlone(String path, boolean matches) {
+        JerseyAdapter jersey = new JerseyAdapter(EndpointMediaTypes.DEFAULT, new JerseyFilters(List.of(), 0));
+        ServletEndpointPath endpoint =
+                new ServletEndpointPath(() -> "/actuator/", () -> List.of("/actuator/", "/actuator/loggers"), jersey);
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", path);
+        request.setPathInfo(path);
+
+        assertThat(endpoint.match(request) != null).isEqualTo(matches);
     }
 
     @Test

@@ -22,6 +22,7 @@ class GuestIT {
     private static final Pattern UNUSED = Pattern.compile("""
             graphql | webflux | reactor-netty | http-codec | websocket | spring-session | spring-security-(web|core)
             | selenium | opentelemetry | prometheus | kotlin | mysql | mariadb | postgresql | mockito | junit
+            | jersey | hk2
             """, Pattern.COMMENTS);
 
     @Test
