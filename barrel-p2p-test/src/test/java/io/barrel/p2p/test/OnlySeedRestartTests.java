@@ -37,8 +37,10 @@ class OnlySeedRestartTests {
     private final List<String> fired = new ArrayList<>();
 
     @AutoClose
+    @SuppressWarnings("NullAway.Init")
     private InMemoryCluster cluster;
 
+    @SuppressWarnings("NullAway.Init")
     private TestNode seed;
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ class RefusedNodeClaimsTests {
     private final List<ShardGroup> shards = new ArrayList<>();
 
     @AutoClose
+    @SuppressWarnings("NullAway.Init")
     private InMemoryCluster cluster;
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ class SeedRedialSimTests {
     private final List<PeerAddress> dialled = new ArrayList<>();
 
     @AutoClose
+    @SuppressWarnings("NullAway.Init")
     private InMemoryCluster cluster;
 
     private int lookUps;

@@ -13,8 +13,8 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Decides when other discovery clients are asked for a name of the cluster, and how long a call waits for them. The
- * load balancer does not cache the cluster's instances, so each call would otherwise wait for a registry such as Consul.
- * Any thread may call it, and it never waits for a client; its monitor guards the questions.
+ * load balancer does not cache the cluster's instances, so each call would otherwise wait for a registry such as
+ * Consul. Any thread may call it, and it never waits for a client; its monitor guards the questions.
  */
 final class RegistryAnswers {
 
