@@ -2,8 +2,8 @@ package io.barrel.p2p.spring.boot.actuate;
 
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
@@ -46,18 +46,22 @@ public final class P2pManagementConfiguration {
     @ConditionalOnClass(name = "org.springframework.http.MediaType")
     @ConditionalOnMissingBean(type = "org.springframework.web.servlet.DispatcherServlet")
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
-    JerseyAdapter p2pJerseyAdapter(ObjectProvider<EndpointMediaTypes> types, ListableBeanFactory beans) {
-        return new JerseyAdapter(types.getIfAvailable(() -> EndpointMediaTypes.DEFAULT), JerseyFilters.of(beans));
+    JerseyAdapter p2pJerseyAdapter(ObjectProvider<EndpointMediaTypes> types, ConfigurableListableBeanFactory beans) {
+        return new JerseyAdapter(types.getIfAvailable(() -> EndpointMediaTypes.DEFAULT), new JerseyFilters(beans));
     }
 
     /** Jersey needs the filter for forwarded requests too. */
     @SuppressWarnings("UnnecessaryMethodReference") // a registration of the bean itself would replace its default one
-    @Bean(JerseyFilters.FORWARD_FILTER)
+    @Bean
     @ConditionalOnBean(JerseyAdapter.class)
     FilterRegistrationBean<Filter> p2pForwardFilter(ServletEndpointFilter filter) {
-        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter::doFilter);
+        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter::doFilter) {
+            @Override
+            public int getOrder() {
+                return filter.getOrder();
+            }
+        };
         registration.setDispatcherTypes(DispatcherType.FORWARD);
-        registration.setOrder(filter.getOrder());
         return registration;
     }
 

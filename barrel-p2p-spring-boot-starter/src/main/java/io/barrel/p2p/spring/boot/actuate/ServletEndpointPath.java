@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.UriUtils;
 import org.springframework.web.util.UrlPathHelper;
 
@@ -17,7 +18,7 @@ final class ServletEndpointPath {
 
     private final Supplier<@Nullable String> endpoint;
     private final Supplier<Collection<String>> allEndpoints;
-    private final List<String> filterPaths;
+    private final Supplier<List<String>> filterPaths;
     private final boolean onJersey;
 
     /** The paths of the endpoint and of a request for it, both within Spring MVC or Jersey. */
@@ -30,7 +31,7 @@ final class ServletEndpointPath {
             @Nullable JerseyAdapter jersey) {
         this.endpoint = endpoint;
         this.allEndpoints = allEndpoints;
-        this.filterPaths = jersey == null ? List.of() : jersey.filters().paths();
+        this.filterPaths = jersey == null ? List::of : SingletonSupplier.of(jersey.filters()::paths)::obtain;
         this.onJersey = jersey != null;
     }
 
@@ -42,7 +43,7 @@ final class ServletEndpointPath {
             return null;
         }
         String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
-        for (String filterPath : filterPaths) {
+        for (String filterPath : filterPaths.get()) {
             Match match = isWithin(filterPath, path) ? match(root, filterPath, path, request) : null;
             if (match != null) {
                 return match;

@@ -239,6 +239,13 @@ class EndpointLocationTests {
             jersey.setOrder(-50);
             return jersey;
         }
+
+        /** Depends on the endpoint's filter, which therefore must not create the registrations to find Jersey's. */
+        @Bean
+        static FilterRegistrationBean<Filter> audit(List<Filter> all) {
+            assertThat(all).hasAtLeastOneElementOfType(ServletEndpointFilter.class);
+            return new FilterRegistrationBean<>((request, response, chain) -> chain.doFilter(request, response));
+        }
     }
 
     static class Forwarding extends ResourceConfig {

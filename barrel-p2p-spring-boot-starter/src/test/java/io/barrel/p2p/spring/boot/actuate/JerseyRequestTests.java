@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
@@ -122,7 +123,8 @@ class JerseyRequestTests {
     @ParameterizedTest
     @CsvSource({"/actuator/rotate/identity, true", "/actuator/loggers/shop, false", "/orders, false"})
     void endpointAtTheBasePathLeavesOtherPathsAlone(String path, boolean matches) {
-        JerseyAdapter jersey = new JerseyAdapter(EndpointMediaTypes.DEFAULT, new JerseyFilters(List.of(), 0));
+        JerseyAdapter jersey =
+                new JerseyAdapter(EndpointMediaTypes.DEFAULT, new JerseyFilters(new DefaultListableBeanFactory()));
         ServletEndpointPath endpoint =
                 new ServletEndpointPath(() -> "/actuator/", () -> List.of("/actuator/", "/actuator/loggers"), jersey);
         MockHttpServletRequest request = new MockHttpServletRequest("POST", path);
