@@ -118,6 +118,17 @@ class OnlySeedRestartTests {
     }
 
     @Test
+    void waitsIfItHasJoinedAgainAfterALeave() {
+        start(2, node -> {});
+        seed.p2p().leave().toCompletableFuture().join();
+        seed.p2p().membership().join(cluster.node(1).contact());
+        cluster.advance(MINUTE);
+        cluster.nodes().forEach(cluster::stop);
+
+        assertThat(restartSeed()).isGreaterThanOrEqualTo(WAIT);
+    }
+
+    @Test
     void doesNotWaitWithASharedDirectory(@TempDir Path shared) {
         start(2, node -> node.contactNodes(List.of()).discovery(List.of(new FileDiscovery(shared))));
         cluster.nodes().forEach(cluster::stop);

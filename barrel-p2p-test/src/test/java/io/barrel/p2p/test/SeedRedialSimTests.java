@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.testsupport.LogCapture;
@@ -87,16 +88,26 @@ class SeedRedialSimTests {
 
     @Test
     @Tag("extended")
-    void seedNodeThatRefusesIsDialledSlowly() {
+    void seedNodeThatRefusesIsDialledSlowlyAndFoundOnceItIsCorrected() {
         start(10, 1);
-        cluster.advance(Duration.ofMinutes(10));
         TestNode seed = cluster.node(0);
         cluster.stop(seed);
         cluster.clock(seed, Duration.ofHours(1));
         cluster.restart(seed);
-        cluster.advance(MINUTE);
 
-        assertThat(dials(seed, Duration.ofMinutes(10))).isBetween(9L, 27L);
+        long dials = 0;
+        for (int minute = 0; minute < 10; minute++) {
+            dials += dials(seed, MINUTE);
+            assertThat(cluster.nodes().subList(1, 10))
+                    .flatMap(member -> member.p2p().problems().current())
+                    .noneMatch(problem -> problem.code() == ProblemCode.AUTHENTICATION_FAILING);
+        }
+        assertThat(dials).isBetween(18L, 45L);
+
+        cluster.stop(seed);
+        cluster.clock(seed, Duration.ZERO);
+        cluster.restart(seed);
+        cluster.advanceUntil(() -> members(seed) == 10, Duration.ofMinutes(7));
     }
 
     @Test

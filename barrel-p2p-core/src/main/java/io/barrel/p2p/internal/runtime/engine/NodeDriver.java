@@ -4,6 +4,7 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.NodeJoined;
 import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
@@ -187,6 +188,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 self(),
                 roster(),
                 new SeedRedial.Ports(
+                        loop::now,
                         context.discovery::lastContacts,
                         linked,
                         this::dial,
@@ -603,8 +605,10 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         publisher.add(event);
         sync.onEvent(event, roster());
         if (event instanceof MemberUp || event instanceof MemberDown || event instanceof NodeLeft) {
-            formerMembers.onChanged(
-                    !machine.membership().hasLeft() && machine.roster().view().countPresent() > 1);
+            formerMembers.onChanged(hasMembers());
+        } else if (event instanceof NodeJoined && hasMembers()) {
+            // A node that has left keeps its roster, so no member comes up when it joins again.
+            formerMembers.onChanged(true);
         }
         if (event instanceof MemberDown down && !watched.contains(down.node())) {
             gc.onMemberDown(down);
@@ -613,6 +617,10 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                     .filter(link -> isStale(up.node(), link.session()))
                     .ifPresent(link -> link.close(CloseReason.STALE_INCARNATION));
         }
+    }
+
+    private boolean hasMembers() {
+        return !machine.membership().hasLeft() && machine.roster().view().countPresent() > 1;
     }
 
     @Override

@@ -17,9 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +36,9 @@ public final class SeedRedial {
     /** A longer list of seed nodes takes several turns. */
     static final int MAX_DIALS = 16;
 
+    /** Longer than the time within which a second refusal becomes the problem {@code authentication_failing}. */
+    static final long AFTER_REFUSAL_MILLIS = 125_000;
+
     private static final int MAX_ADDRESSES = 1_024;
 
     private final NodeId self;
@@ -45,8 +48,8 @@ public final class SeedRedial {
     /** The node that last answered at an address, which need not be the one that it advertises. */
     private final Map<PeerAddress, NodeId> answers = new LruMap<>(MAX_ADDRESSES);
 
-    /** The addresses whose last dial ended in a refusal. */
-    private final Set<PeerAddress> refusing = Collections.newSetFromMap(new LruMap<>(MAX_ADDRESSES));
+    /** The addresses whose last dial ended in a refusal, and when. */
+    private final Map<PeerAddress, Long> refusedAt = new LruMap<>(MAX_ADDRESSES);
 
     private final Map<PeerAddress, DialRequest> inFlight = new HashMap<>();
     private int dialled;
@@ -54,12 +57,14 @@ public final class SeedRedial {
     /**
      * What the redial uses of its node.
      *
+     * @param millis a monotonic clock
      * @param seeds what discovery has listed last
      * @param linked the peer of that name if a link to it is up
      * @param dialler starts a dial, whose result is passed to {@link #onAnswered} or {@link #onFailed}
      * @param join asks a linked seed node to become a neighbour
      */
     public record Ports(
+            LongSupplier millis,
             Supplier<List<Contact>> seeds,
             Function<NodeId, Optional<Peer>> linked,
             Consumer<DialRequest> dialler,
@@ -78,8 +83,10 @@ public final class SeedRedial {
      */
     public void tick(long wallMillis) {
         List<Contact> seeds = ports.seeds().get();
+        if (!refusedAt.isEmpty()) {
+            seeds.stream().filter(this::isLive).forEach(seed -> refusedAt.remove(seed.address()));
+        }
         if (seeds.isEmpty() || isAnyLive(seeds)) {
-            refusing.clear();
             return;
         }
         List<Member> members = liveMembers();
@@ -87,7 +94,7 @@ public final class SeedRedial {
                 && members.get(Math.floorMod(wallMillis / TICK_MILLIS, members.size()))
                         .node()
                         .equals(self)) {
-            dial(seeds, seed -> !refusing.contains(seed.address()));
+            dial(seeds, seed -> !refusedAt.containsKey(seed.address()));
         }
     }
 
@@ -101,7 +108,11 @@ public final class SeedRedial {
         noteAdvertisedAddresses(ports.seeds().get());
         dial(ports.seeds().get(), seed -> {
             NodeId node = nameOf(seed);
-            return isChosen.test(seed.address()) && !isLive(seed) && (node == null || !isKnown.test(node));
+            Long refused = refusedAt.get(seed.address());
+            return isChosen.test(seed.address())
+                    && !isLive(seed)
+                    && (node == null || !isKnown.test(node))
+                    && (refused == null || ports.millis().getAsLong() - refused >= AFTER_REFUSAL_MILLIS);
         });
     }
 
@@ -172,7 +183,7 @@ public final class SeedRedial {
     /** A dial of a seed node has led to a link, whether this class has started it or a search. */
     void onAnswered(DialRequest dial, Peer peer) {
         answers.put(dial.address(), peer.node());
-        refusing.remove(dial.address());
+        refusedAt.remove(dial.address());
         if (inFlight.remove(dial.address(), dial) && !isLive(peer.node())) {
             ports.join().accept(peer);
         }
@@ -185,9 +196,9 @@ public final class SeedRedial {
         if (reason == AuthFailure.SELF) {
             answers.put(dial.address(), self);
         } else if (reason == null || reason == AuthFailure.HANDSHAKE_TIMEOUT) {
-            refusing.remove(dial.address());
+            refusedAt.remove(dial.address());
         } else {
-            refusing.add(dial.address());
+            refusedAt.put(dial.address(), ports.millis().getAsLong());
         }
     }
 }

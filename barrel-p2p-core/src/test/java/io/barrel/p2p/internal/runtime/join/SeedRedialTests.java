@@ -34,7 +34,9 @@ class SeedRedialTests {
     private final List<DialRequest> dials = new ArrayList<>();
     private final List<Peer> joins = new ArrayList<>();
     private final SeedRedial redial = new SeedRedial(
-            SELF.node(), roster, new SeedRedial.Ports(() -> seeds, node -> Optional.empty(), dials::add, joins::add));
+            SELF.node(),
+            roster,
+            new SeedRedial.Ports(() -> this.now, () -> seeds, node -> Optional.empty(), dials::add, joins::add));
     private long now;
 
     SeedRedialTests() {
@@ -73,9 +75,11 @@ class SeedRedialTests {
     void silenceAfterARefusalResumesTheFastPace() {
         tick(1);
         redial.onFailed(dials.remove(0), failure(AuthFailure.COOKIE_MISMATCH));
-        tick(60);
+        tick(120);
+        redial.dialMissing(address -> true, node -> false);
         assertThat(dials).isEmpty();
 
+        tick(5);
         redial.dialMissing(address -> true, node -> false);
         redial.onFailed(dials.remove(0), SILENCE);
         tick(60);
