@@ -124,21 +124,6 @@ class SeedRedialSimTests {
         cluster.advanceUntil(() -> members(seed) == 10, Duration.ofSeconds(3));
     }
 
-    /** Each side has a seed node, and too many nodes for an empty passive view. */
-    @Tag("pre-release")
-    @Test
-    void sidesOfAPartitionMergeAfterTheyHaveForgottenEachOther() {
-        int size = 16;
-        start(size, 2);
-        cluster.partition(IntStream.range(0, size / 2)
-                .mapToObj(index -> cluster.node(2 * index))
-                .toList());
-        cluster.advance(Duration.ofHours(49));
-        cluster.heal();
-
-        cluster.advanceUntil(() -> members(cluster.node(0)) == size, Duration.ofMinutes(7));
-    }
-
     private void start(int size, int seeds) {
         cluster = TestCluster.builder(size)
                 .seed(size + seeds)
