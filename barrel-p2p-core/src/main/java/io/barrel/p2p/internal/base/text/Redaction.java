@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.base.text;
 
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public final class Redaction {
     public static String className(Throwable failure) {
         return failure instanceof RedactedException copy
                 ? copy.className
-                : failure.getClass().getName();
+                : Throwables.original(failure).getClass().getName();
     }
 
     private static final class RedactedException extends RuntimeException implements Redacted {
@@ -75,10 +76,8 @@ public final class Redaction {
         private final String className;
 
         RedactedException(Throwable original, String details, @Nullable Throwable cause) {
-            super(
-                    original.getClass().getName() + details + " (message hidden without barrel.p2p.map.show-values)",
-                    cause);
-            this.className = original.getClass().getName();
+            super(className(original) + details + " (message hidden without barrel.p2p.map.show-values)", cause);
+            this.className = className(original);
             setStackTrace(original.getStackTrace());
         }
     }

@@ -1,0 +1,109 @@
+package io.barrel.p2p.internal.base.concurrent;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task of an {@link ApplicationExecutor} while it runs, and the call of application code that it is in. Only its own
+ * thread writes it. It counts calls and reads no clock, which would cost more than a short call.
+ */
+public final class RunningTask {
+
+    private static final ThreadLocal<@Nullable RunningTask> current = new ThreadLocal<>();
+
+    private final ApplicationExecutor executor;
+    private final Thread thread = Thread.currentThread();
+
+    /** Grows when a call begins or ends, and is odd during one. Its write publishes {@link #site}. */
+    private final AtomicLong steps = new AtomicLong();
+
+    private @Nullable CallSite site;
+
+    /** The site of the enclosing {@link #multicast}; null if there is none. */
+    private @Nullable CallSite multicastSite;
+
+    /** One call of a task. Equal as long as the task is in the same call. */
+    public record Call(RunningTask task, long number, CallSite site) {
+
+        /** The thread that is in this call. */
+        public Thread thread() {
+            return task.thread;
+        }
+
+        /** What waits for this call. */
+        public CallSite.Backlog backlog() {
+            return site.backlog(task.executor.isSaturated());
+        }
+    }
+
+    RunningTask(ApplicationExecutor executor) {
+        this.executor = executor;
+    }
+
+    void run(Runnable task) {
+        // In a simulation, tasks run within each other.
+        RunningTask enclosing = current.get();
+        current.set(this);
+        try {
+            task.run();
+        } finally {
+            current.set(enclosing);
+        }
+    }
+
+    /** The task of this thread if an outermost call begins; otherwise null. */
+    static @Nullable RunningTask beginCall(@Nullable CallSite site) {
+        RunningTask task = current.get();
+        if (task == null || task.isInCall()) {
+            return null;
+        }
+        task.site = site == null ? task.multicastSite : site;
+        task.step();
+        return task;
+    }
+
+    /** Ends what {@link #beginCall} has returned. */
+    static void endCall(@Nullable RunningTask task) {
+        if (task == null) {
+            return;
+        }
+        task.step();
+        // Cleared first: an executor shuts down, and then interrupts.
+        if (Thread.interrupted() && task.executor.isShutdown()) {
+            task.thread.interrupt();
+        }
+    }
+
+    static void multicast(Runnable dispatcher) {
+        RunningTask task = current.get();
+        if (task == null || !task.isInCall() || task.multicastSite != null) {
+            dispatcher.run();
+            return;
+        }
+        task.multicastSite = task.site;
+        task.step();
+        try {
+            dispatcher.run();
+        } finally {
+            task.site = task.multicastSite;
+            task.multicastSite = null;
+            task.step();
+        }
+    }
+
+    private boolean isInCall() {
+        return (steps.getPlain() & 1) == 1;
+    }
+
+    private void step() {
+        steps.setRelease(steps.getPlain() + 1);
+    }
+
+    /** The call that it is in; null if there is none, or that has no site. Any thread. */
+    @Nullable
+    Call call() {
+        long number = steps.get();
+        CallSite at = site;
+        return (number & 1) == 1 && at != null ? new Call(this, number, at) : null;
+    }
+}
