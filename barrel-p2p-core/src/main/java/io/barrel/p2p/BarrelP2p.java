@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.client.lock.Locks;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.Capabilities;
@@ -437,8 +438,10 @@ public final class BarrelP2p implements AutoCloseable {
                 listener.accept(type.cast(event));
             }
         };
-        shared.listeners.add(chosen);
-        return () -> shared.listeners.remove(chosen);
+        Consumer<NodeEvent> added =
+                listener instanceof InternalSubscriber ? (InternalSubscriber<NodeEvent>) chosen::accept : chosen;
+        shared.listeners.add(added);
+        return () -> shared.listeners.remove(added);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.barrel.p2p.file;
 
 import io.barrel.p2p.file.PartialFiles.Part;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** Receives files and passes them to a handler, each independently. What it throws is logged by its caller. */
 final class FileReceiver implements StreamHandler {
@@ -72,10 +74,14 @@ final class FileReceiver implements StreamHandler {
 
     /** Wraps what the handler throws, which may look like a failure of the stream or the disk. */
     private void handle(ReceivedFile file) throws ExecutionException {
-        try {
-            handler.onFile(file);
-        } catch (Throwable e) {
-            throw new ExecutionException("the handler threw on the file " + LogSafeText.of(file.name()), e);
+        Throwable failure = ApplicationCode.<@Nullable Throwable>call(
+                () -> {
+                    handler.onFile(file);
+                    return null;
+                },
+                thrown -> thrown);
+        if (failure != null) {
+            throw new ExecutionException("the handler threw on the file " + LogSafeText.of(file.name()), failure);
         }
     }
 

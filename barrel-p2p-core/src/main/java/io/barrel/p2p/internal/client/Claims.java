@@ -1,6 +1,8 @@
 package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
@@ -46,6 +48,9 @@ public final class Claims implements Capability {
 
     /** Fitness checks of one group that may block at once. One that hangs for good does not prevent the next. */
     private static final int MAX_CHECKS = 4;
+
+    private static final CallSite CALLBACKS =
+            CallSite.of("callback:leaders", "a callback of a CompletionStage", () -> false);
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Map<String, Joined> joined = new ConcurrentHashMap<>();
@@ -273,10 +278,16 @@ public final class Claims implements Capability {
 
     private void finish(Runnable completion) {
         try {
-            execute(CallbackKind.COMPLETIONS, completion);
+            execute(
+                    CallbackKind.COMPLETIONS,
+                    () -> ApplicationCode.run(CALLBACKS, completion::run, Claims::logCallbackFailure));
         } catch (RejectedExecutionException e) {
             completion.run();
         }
+    }
+
+    private static void logCallbackFailure(Throwable failure) {
+        log.atError().setCause(failure).log("A callback of a CompletionStage failed");
     }
 
     @Override
@@ -326,17 +337,15 @@ public final class Claims implements Capability {
     }
 
     private static boolean isFit(String group, BooleanSupplier fit) {
-        try {
-            return fit.getAsBoolean();
-        } catch (RuntimeException | LinkageError e) {
+        return ApplicationCode.call(fit::getAsBoolean, failure -> {
             log.atWarn()
-                    .setCause(e)
+                    .setCause(failure)
                     .addKeyValue("claimed", group)
                     .log(
                             "The fitness check (CandidacyOptions.fit) for {} threw an exception, so this node counts"
                                     + " as unfit",
                             group);
             return false;
-        }
+        });
     }
 }

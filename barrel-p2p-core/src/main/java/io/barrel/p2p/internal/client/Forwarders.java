@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -49,7 +50,7 @@ public final class Forwarders {
     @SuppressWarnings("FutureReturnValueIgnored") // failures are reported here
     public CompletableFuture<Void> ask(NodeId self, String name, Function<NodeId, CompletionStage<Boolean>> request) {
         List<NodeId> members = ranked(self);
-        CompletableFuture<Void> done = new CompletableFuture<>();
+        CompletableFuture<Void> done = new NodeFuture<>();
         CompletableFuture<?>[] replies = members.stream()
                 .limit(ASKED)
                 .map(member -> request.apply(member).toCompletableFuture().handle((agreed, failure) -> {

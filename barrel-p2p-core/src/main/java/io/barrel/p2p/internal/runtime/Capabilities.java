@@ -3,12 +3,15 @@ package io.barrel.p2p.internal.runtime;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.client.KeyRotationClient;
 import io.barrel.p2p.internal.client.MembershipClient;
 import io.barrel.p2p.internal.client.MessagingClient;
@@ -138,7 +141,6 @@ public final class Capabilities implements Capability {
                 System::nanoTime,
                 HandlerContext::propagate,
                 shared.failures);
-        shared.listeners.add(services::onEvent);
         this.neighbours = new NeighboursClient(membership, gossip, messaging);
         this.roster = new RosterClient(() -> running.get().map(NodeEngine::roster), notRunning, Version.current());
         this.paths = new PathsClient(running::get);
@@ -160,6 +162,8 @@ public final class Capabilities implements Capability {
 
         this.conflicts = new NameConflicts(conflict -> shared.problems.found(ScopeConflictReporter.problem(conflict)));
         this.claims = new Claims(running::get);
+        shared.listeners.add((InternalSubscriber<NodeEvent>)
+                event -> services.onEvent(event, task -> claims.execute(CallbackKind.COMPLETIONS, task)));
         Leases leases = new Leases(
                 shared.options(LeaseConfig.class).orElse(LeaseConfig.DEFAULT),
                 scope,
@@ -320,7 +324,7 @@ public final class Capabilities implements Capability {
     /** As {@link #retire()}, but abandons the shards and fails after the timeout. */
     @SuppressWarnings("FutureReturnValueIgnored") // they complete the result
     public CompletionStage<Void> retire(Duration timeout) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
+        CompletableFuture<Void> result = new NodeFuture<>();
         AtomicBoolean ended = new AtomicBoolean();
         CompletionStage<Void> retired = retire();
         Runnable cancelTimeout = claims.schedule(timeout.toMillis(), () -> {

@@ -10,20 +10,29 @@ public final class Futures {
 
     private Futures() {}
 
-    /** Completes a future with the failure if there is one, and otherwise with the value. */
+    /** Completes a future with the failure, made printable, if there is one, and otherwise with the value. */
     public static <T extends @Nullable Object> void complete(
             CompletableFuture<T> future, T value, @Nullable Throwable failure) {
         if (failure == null) {
             future.complete(value);
         } else {
-            future.completeExceptionally(failure);
+            future.completeExceptionally(Throwables.printable(failure));
         }
     }
 
     /** Completes a future as a stage completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // it completes the other future
     public static <T extends @Nullable Object> void relay(CompletionStage<T> from, CompletableFuture<T> to) {
-        from.whenComplete((value, failure) -> complete(to, value, failure));
+        // Unlike whenComplete, handle does not print the failure.
+        from.handle((value, failure) -> {
+            complete(to, value, failure);
+            return null;
+        });
+    }
+
+    /** The future of a stage, for the node's own use: a {@link NodeFuture} does not take it for the start of a wait. */
+    public static <T extends @Nullable Object> CompletableFuture<T> of(CompletionStage<T> stage) {
+        return stage instanceof NodeFuture<T> future ? future : stage.toCompletableFuture();
     }
 
     /** The failure without the {@link CompletionException} that a dependent stage adds. */

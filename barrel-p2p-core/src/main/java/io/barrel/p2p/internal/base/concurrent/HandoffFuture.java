@@ -2,10 +2,7 @@ package io.barrel.p2p.internal.base.concurrent;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinWorkerThread;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * no dependent stages. That saves waking an intermediate thread. Any thread may complete it or wait for it; the waiter
  * and the completion meet in one field, by compare-and-set.
  */
-public class HandoffFuture<T> extends CompletableFuture<T> {
+public class HandoffFuture<T> extends NodeFuture<T> {
 
     @SuppressWarnings("rawtypes") // an updater knows no parameters
     private static final AtomicReferenceFieldUpdater<HandoffFuture, @Nullable Object> WAITER =
@@ -44,7 +41,7 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
     /** A future for one stage of the source to complete. Cancelling it cancels the source. */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback cannot fail
     public static <U> CompletableFuture<U> dependentOn(CompletionStage<?> stage) {
-        CompletableFuture<?> source = stage.toCompletableFuture();
+        CompletableFuture<?> source = Futures.of(stage);
         // Other classes of futures have their own way of waiting.
         CompletableFuture<U> result =
                 source instanceof HandoffFuture ? new HandoffFuture<>(1) : source.newIncompleteFuture();
@@ -79,32 +76,13 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
         return next != null && next.tryHandOff(completion);
     }
 
-    @Override
-    public T get() throws InterruptedException, ExecutionException {
-        await(Long.MAX_VALUE);
-        return super.get();
-    }
-
-    @Override
-    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        long startNanos = System.nanoTime();
-        long nanos = unit.toNanos(timeout);
-        await(nanos);
-        return super.get(nanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
-    }
-
-    @Override
-    public T join() {
-        await(Long.MAX_VALUE);
-        return super.join();
-    }
-
     /**
      * Waits for a completion and runs it. Returns without one on timeout or interrupt, or if another thread waits
      * already. Fork-join workers wait in the usual way, so that their pool can compensate.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // it only wakes this thread
-    private void await(long nanos) {
+    @Override
+    void await(long nanos) {
         Thread self = Thread.currentThread();
         if (isDone() || self instanceof ForkJoinWorkerThread || !WAITER.compareAndSet(this, null, self)) {
             return;

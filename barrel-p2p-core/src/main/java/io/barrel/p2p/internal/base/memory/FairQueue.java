@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.base.memory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -65,6 +66,11 @@ public final class FairQueue<T> {
                 .findFirst()
                 .orElse(null);
         return found != null && remove(found) ? found : null;
+    }
+
+    /** The elements, in no order. */
+    public synchronized List<T> elements() {
+        return rotation.stream().flatMap(Deque::stream).toList();
     }
 
     /** Removes an element; false if it is not there. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.base.problem;
 
+import io.barrel.p2p.internal.base.concurrent.RunningTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -114,6 +115,11 @@ public final class Problems {
     /** Adds a check that reads so many items that {@link #poll} runs it less often the more there are. */
     public void scan(Duration gracePeriod, LongSupplier items, Supplier<Stream<Problem>> check) {
         checks.add(this, gracePeriod, items, check);
+    }
+
+    /** Adds the check for those of these calls that have long held up others. */
+    public void checkBlocked(Supplier<Stream<RunningTask.Call>> calls) {
+        check(new BlockedCalls(calls, table::now));
     }
 
     /** Runs the checks that are due. Not on the loop. */

@@ -48,7 +48,7 @@ public final class Redaction {
      * @param details the text that follows the class name of an exception; must not contain values
      */
     public static Throwable of(Throwable failure, Function<Throwable, String> details) {
-        return isOff() ? failure : copy(failure, details, MAX_CAUSES);
+        return isOff() ? Throwables.printable(failure) : copy(failure, details, MAX_CAUSES);
     }
 
     private static Throwable copy(Throwable failure, Function<Throwable, String> details, int causes) {

@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.client.cache;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
@@ -95,7 +97,7 @@ final class EvictionDispatcher {
     }
 
     private void scheduleDelivery() {
-        if (busy || executor == null || (pending.isEmpty() && !everything)) {
+        if (busy || executor == null || !hasPending()) {
             return;
         }
         try {
@@ -111,7 +113,7 @@ final class EvictionDispatcher {
         while (true) {
             List<Eviction> batch;
             synchronized (this) {
-                if (pending.isEmpty() && !everything) {
+                if (!hasPending()) {
                     busy = false;
                     return;
                 }
@@ -123,25 +125,32 @@ final class EvictionDispatcher {
                 pending = new ArrayList<>();
                 everything = false;
             }
-            batch.forEach(this::dispatch);
+            for (int i = 0; i < batch.size(); i++) {
+                dispatch(batch.get(i), i + 1 < batch.size());
+            }
         }
     }
 
-    private void dispatch(Eviction eviction) {
-        subscribers.forEach(subscriber -> call(eviction, () -> subscriber.accept(eviction)));
+    private synchronized boolean hasPending() {
+        return everything || !pending.isEmpty();
+    }
+
+    private void dispatch(Eviction eviction, boolean moreInBatch) {
+        CallSite site = CallSite.of(
+                "eviction:" + eviction.cache(),
+                "a listener to the evictions of " + eviction.cache(),
+                () -> moreInBatch || hasPending());
+        subscribers.forEach(subscriber -> call(site, eviction, () -> subscriber.accept(eviction)));
         KeyHash key = eviction.key();
         for (EvictionListener listener : listeners.getOrDefault(eviction.cache(), List.of())) {
-            call(eviction, key == null ? listener::evictedAll : () -> listener.evicted(key));
+            call(site, eviction, key == null ? listener::evictedAll : () -> listener.evicted(key));
         }
     }
 
-    private void call(Eviction eviction, Runnable listener) {
-        try {
-            listener.run();
-        } catch (RuntimeException | Error e) {
-            // An error must not end the task either: no eviction would be delivered any more.
+    private void call(CallSite site, Eviction eviction, ApplicationCode.Action listener) {
+        ApplicationCode.run(site, listener, failure -> {
             log.atWarn()
-                    .setCause(e)
+                    .setCause(failure)
                     .addKeyValue("cache", eviction.cache())
                     .log("The cache {} could not evict what another node evicted", eviction.cache());
             failures.dropped(
@@ -149,6 +158,6 @@ final class EvictionDispatcher {
                     eviction.cache(),
                     "The cache failed to evict, so it may keep stale values",
                     "Fix the exception in the log, then clear the cache.");
-        }
+        });
     }
 }

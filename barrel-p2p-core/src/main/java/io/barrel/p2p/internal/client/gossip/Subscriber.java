@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.gossip;
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
@@ -252,7 +253,7 @@ final class Subscriber {
             }
             call(next);
             if (Thread.currentThread().isInterrupted()) {
-                // The interrupt was meant for that call. The pool clears it before the next task, unless it stops.
+                // The node stops.
                 break;
             }
         }
@@ -292,17 +293,15 @@ final class Subscriber {
         }
     }
 
-    private void guarded(Runnable call) {
+    private void guarded(ApplicationCode.Action call) {
         callSince = clock.getAsLong();
-        try {
-            call.run();
-        } catch (Throwable e) {
-            // Throwable: other languages throw undeclared checked exceptions, and the next broadcast must still be
-            // delivered.
-            log.atError().setCause(e).addKeyValue("topic", topic).log("A listener to {} failed", topic);
-        } finally {
-            callSince = Long.MAX_VALUE;
-        }
+        ApplicationCode.run(
+                call,
+                failure -> log.atError()
+                        .setCause(failure)
+                        .addKeyValue("topic", topic)
+                        .log("A listener to {} failed", topic));
+        callSince = Long.MAX_VALUE;
     }
 
     /** The problem of a call that has held up another broadcast for long. A long call alone is none. */

@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.client.leader;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.Claims;
@@ -300,24 +302,21 @@ final class Campaign implements SeatListener {
                     last = now;
                 }
                 call(now);
-                // An interrupt was meant for that call.
-                Thread.interrupted();
             }
         }
 
         private void call(@Nullable HeldLeadership now) {
-            try {
-                listener.changed(now);
-            } catch (Throwable e) {
-                // Other languages throw undeclared checked exceptions, and the next change must still be delivered.
+            CallSite site = CallSite.of(
+                    "leader:" + election, "a listener to the leadership of " + election, () -> leadership != now);
+            ApplicationCode.run(site, () -> listener.changed(now), failure -> {
                 if (now != null) {
-                    now.onListenerFailed(e);
+                    now.onListenerFailed(failure);
                 }
                 log.atError()
-                        .setCause(e)
+                        .setCause(failure)
                         .addKeyValue("election", election)
                         .log("A listener to the leadership of {} failed", election);
-            }
+            });
         }
 
         void close() {

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.leader;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.client.Claims;
@@ -26,7 +27,7 @@ final class HeldLeadership implements Leadership {
     private final Fence seat;
     private final @Nullable LeaseKeeper lease;
     private final Claims claims;
-    private final CompletableFuture<LossReason> lost = new CompletableFuture<>();
+    private final CompletableFuture<LossReason> lost = new NodeFuture<>();
     private volatile @Nullable LossReason reason;
 
     /** The class of what a listener threw when it was called with this leadership. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.leader;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.leader.Candidacy;
 import java.util.HashSet;
@@ -98,7 +99,7 @@ final class LeaderVacancy {
         if (left <= 0) {
             return CompletableFuture.failedFuture(new TimeoutException(cause.get()));
         }
-        CompletableFuture<Void> decided = new CompletableFuture<>();
+        CompletableFuture<Void> decided = new NodeFuture<>();
         waiting.add(decided);
         Runnable cancelTimeout = claims.schedule(left, () -> onTimeout(decided));
         decided.whenComplete((done, failure) -> {

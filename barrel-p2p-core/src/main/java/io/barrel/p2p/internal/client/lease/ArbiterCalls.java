@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.lease;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.state.claim.CallbackKind;
@@ -123,16 +124,14 @@ public final class ArbiterCalls {
             int maxBlocked,
             Function<LeaseArbiter, CompletionStage<T>> operation,
             CompletableFuture<T> reply) {
-        try {
-            if (blocked.merge(name, 1, Integer::sum) > maxBlocked) {
-                throw new IllegalStateException("earlier calls of the arbiter have not returned");
-            }
-            Futures.relay(operation.apply(config.arbiter().orElseThrow()), reply);
-        } catch (RuntimeException | LinkageError e) {
-            reply.completeExceptionally(e);
-        } finally {
-            blocked.computeIfPresent(name, (key, calls) -> calls == 1 ? null : calls - 1);
+        if (blocked.merge(name, 1, Integer::sum) > maxBlocked) {
+            reply.completeExceptionally(new IllegalStateException("earlier calls of the arbiter have not returned"));
+        } else {
+            ApplicationCode.run(
+                    () -> Futures.relay(operation.apply(config.arbiter().orElseThrow()), reply),
+                    reply::completeExceptionally);
         }
+        blocked.computeIfPresent(name, (key, calls) -> calls == 1 ? null : calls - 1);
     }
 
     @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"}) // removing by identity does not fail

@@ -1,5 +1,8 @@
 package io.barrel.p2p.internal.client.map;
 
+import io.barrel.p2p.internal.base.clock.Backoff;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -7,12 +10,14 @@ import io.barrel.p2p.map.MapListener;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +33,14 @@ final class MapListenerDispatcher<K, V> {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.map.Listening");
 
+    /** How long it pauses, in milliseconds, before it asks for a thread again if there are too many tasks. */
+    private static final long SATURATED_MILLIS = 1_000;
+
+    private static final Backoff OUT_OF_MEMORY = new Backoff(1_000, 60_000);
+
+    /** A key's latest pause, and whether that still lasts. */
+    private record Retry(long millis, boolean scheduled) {}
+
     private enum Task {
         NONE,
         QUEUED,
@@ -41,7 +54,12 @@ final class MapListenerDispatcher<K, V> {
     private final @Nullable OneKey<K> only;
     private final MapListener<K, V> listener;
     private final Executor executor;
-    private final Executor retryExecutor;
+    private final ObjLongConsumer<Runnable> timer;
+    private final CallSite site;
+
+    /** The keys for which the listener's last call has run out of memory. */
+    private final Map<ByteString, Retry> retries = new ConcurrentHashMap<>();
+
     private final Set<ByteString> pendingKeys = ConcurrentHashMap.newKeySet();
 
     /** The same keys in order. The set never shrinks, so to iterate it would take as long as when it was largest. */
@@ -59,19 +77,20 @@ final class MapListenerDispatcher<K, V> {
      *
      * @param only null for a listener to all keys
      * @param executor calls the listener
-     * @param retryExecutor runs a task after a pause, to try again if there are too many tasks
+     * @param timer runs a task after so many milliseconds
      */
     MapListenerDispatcher(
             MapClient<K, V> map,
             @Nullable OneKey<K> only,
             MapListener<K, V> listener,
             Executor executor,
-            Executor retryExecutor) {
+            ObjLongConsumer<Runnable> timer) {
         this.map = map;
         this.only = only;
         this.listener = listener;
         this.executor = executor;
-        this.retryExecutor = retryExecutor;
+        this.timer = timer;
+        this.site = CallSite.of("map:" + map.name(), "a listener to the map " + map.name(), () -> !queue.isEmpty());
     }
 
     String map() {
@@ -126,6 +145,9 @@ final class MapListenerDispatcher<K, V> {
                             map(),
                             left);
         }
+        // The stop cancels their timers.
+        retries.keySet().forEach(this::enqueue);
+        retries.clear();
     }
 
     /** Removes and returns the keys for which the listener has not been called. */
@@ -142,6 +164,7 @@ final class MapListenerDispatcher<K, V> {
         closed = true;
         pendingKeys.clear();
         queue.clear();
+        retries.clear();
     }
 
     private void scheduleDrain() {
@@ -151,7 +174,7 @@ final class MapListenerDispatcher<K, V> {
                 task.compareAndSet(Task.QUEUED, Task.NONE);
                 if (map.isRunning()) {
                     // If the node is stopped, its next start schedules the drain again.
-                    retryExecutor.execute(this::scheduleDrain);
+                    timer.accept(this::scheduleDrain, SATURATED_MILLIS);
                 }
             }
         }
@@ -164,8 +187,6 @@ final class MapListenerDispatcher<K, V> {
         }
         try {
             for (int left = pendingKeys.size(); left > 0; left--) {
-                // An interrupt was meant for the call before. Cleared first: a stop suspends, then interrupts.
-                Thread.interrupted();
                 int stopsBefore = stops;
                 ByteString key = closed || suspended ? null : queue.poll();
                 if (key == null) {
@@ -183,18 +204,46 @@ final class MapListenerDispatcher<K, V> {
 
     /** The formats of keys and values are application code, as the listener is. */
     private void notifyOf(ByteString bytes, int stopsBefore) {
-        try {
-            if (only == null) {
-                map.readKey(bytes).ifPresent(key -> call(bytes, key, map.keys().stored(bytes), stopsBefore));
-            } else if (map.keys().isFormOf(only.serialized(), bytes)) {
-                call(bytes, only.given(), only.serialized(), stopsBefore);
-            }
-        } catch (RuntimeException | LinkageError e) {
-            log.atError()
-                    .setCause(Redaction.of(e))
-                    .addKeyValue("map", map())
-                    .log("A listener to the map {} failed", map());
+        if (ApplicationCode.run(site, () -> readAndCall(bytes, stopsBefore), failure -> onFailed(bytes, failure))) {
+            retries.remove(bytes);
         }
+    }
+
+    private void readAndCall(ByteString bytes, int stopsBefore) {
+        if (only == null) {
+            map.readKey(bytes).ifPresent(key -> call(bytes, key, map.keys().stored(bytes), stopsBefore));
+        } else if (map.keys().isFormOf(only.serialized(), bytes)) {
+            call(bytes, only.given(), only.serialized(), stopsBefore);
+        }
+    }
+
+    private void onFailed(ByteString key, Throwable failure) {
+        if (failure instanceof OutOfMemoryError) {
+            retryLater(key);
+        } else {
+            retries.remove(key);
+        }
+        log.atError()
+                .setCause(Redaction.of(failure))
+                .addKeyValue("map", map())
+                .log("A listener to the map {} failed", map());
+    }
+
+    /** Memory may be free again later, so the change is not lost. */
+    private void retryLater(ByteString key) {
+        Retry last = retries.get(key);
+        if (last != null && last.scheduled()) {
+            return;
+        }
+        Retry next = new Retry(OUT_OF_MEMORY.after(last == null ? 0 : last.millis()), true);
+        retries.put(key, next);
+        timer.accept(
+                () -> {
+                    if (retries.replace(key, next, new Retry(next.millis(), false))) {
+                        notifyOf(List.of(key));
+                    }
+                },
+                next.millis());
     }
 
     private void call(ByteString bytes, K key, MapKeys.SerializedKey serialized, int stopsBefore) {

@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapsClient implements ReplicatedMaps, Capability {
 
-    /** After so long, a listener for which there was no thread is retried. */
-    private static final long RETRY_MILLIS = 1_000;
-
     static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
 
     private final Supplier<Optional<? extends StateGateway>> running;
@@ -187,18 +184,14 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     <K, V> Subscription listen(
             MapClient<K, V> map, MapListenerDispatcher.@Nullable OneKey<K> only, MapListener<K, V> listener) {
-        MapListenerDispatcher<K, V> listening = new MapListenerDispatcher<>(map, only, listener, executor, this::retry);
+        MapListenerDispatcher<K, V> listening =
+                new MapListenerDispatcher<>(map, only, listener, executor, retries::schedule);
         listeners.add(listening);
         running().ifPresent(view -> listening.notifyOf(view.keys(map.name())));
         return () -> {
             listeners.remove(listening);
             listening.close();
         };
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
-    private void retry(Runnable task) {
-        retries.schedule(task, RETRY_MILLIS);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.ThreadStackTrace;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.WatchdogAction;
 import io.barrel.p2p.schedule.Job;
@@ -43,16 +45,6 @@ final class ActiveRuns {
     record Key(String subject, String reminder) {}
 
     private record Active(Occurrence occurrence, InterruptibleRun work, TaskLeases.RunLease lease) {}
-
-    /** Carries the stack trace of a run's thread into the log. */
-    private static final class RunStackTrace extends Exception {
-
-        private static final long serialVersionUID = 1L;
-
-        RunStackTrace(String thread) {
-            super("where the thread " + thread + " is at the moment");
-        }
-    }
 
     static ActiveRuns ofJobs() {
         return new ActiveRuns(LoggerFactory.getLogger("io.barrel.p2p.schedule.DeclaredJob"), "The job", "job");
@@ -119,21 +111,16 @@ final class ActiveRuns {
         });
     }
 
-    /** Whatever the observer throws is caught, because a run without a result would never end. */
     private RunResult runObserved(Key key, Occurrence occurrence, Job job, InterruptibleRun run) {
-        RunObserver.Scope scope = RunObserver.Scope.NONE;
-        try {
-            scope = observer.open(job, occurrence);
-        } catch (Throwable e) {
-            onObserverFailed(key, occurrence, e);
-        }
-        InterruptibleRun.Work work = () -> job.run(occurrence.watchedBy(run::wasInterrupted));
-        RunResult result = run.run(work, (end, cause) -> logEnd(key, occurrence, end, cause));
-        try {
-            scope.close(result, run.failure());
-        } catch (Throwable e) {
-            onObserverFailed(key, occurrence, e);
-        }
+        RunObserver.Scope scope = ApplicationCode.call(() -> observer.open(job, occurrence), failure -> {
+            onObserverFailed(key, occurrence, failure);
+            return RunObserver.Scope.NONE;
+        });
+        RunResult result = run.run(
+                () -> job.run(occurrence.watchedBy(run::wasInterrupted)),
+                (end, cause) -> logEnd(key, occurrence, end, cause));
+        ApplicationCode.run(
+                () -> scope.close(result, run.failure()), failure -> onObserverFailed(key, occurrence, failure));
         return result;
     }
 
@@ -214,9 +201,7 @@ final class ActiveRuns {
         if (thread == null) {
             return withSubject(key, line);
         }
-        Exception stack = new RunStackTrace(thread.getName());
-        stack.setStackTrace(thread.getStackTrace());
-        return withSubject(key, line).setCause(stack);
+        return withSubject(key, line).setCause(new ThreadStackTrace(thread));
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -84,19 +85,19 @@ final class DeclaredJob implements ScheduledJob {
      */
     @Nullable
     TickPlan plan(ScheduleNotice.PlanRequested request, Function<String, Recurrence> reader) {
-        try {
-            TickPlan plan = compute(request, reader);
-            problem = null;
-            return plan;
-        } catch (RuntimeException | LinkageError e) {
+        TickPlan plan = ApplicationCode.<@Nullable TickPlan>call(() -> compute(request, reader), failure -> {
             problem = ProblemCode.JOB_FAILING
                     .error(
                             name,
-                            "Its recurrence has failed, so the job does not run: " + e,
+                            "Its recurrence has failed, so the job does not run: " + failure,
                             "Fix the recurrence. It is evaluated again each minute.")
-                    .causedBy(e);
+                    .causedBy(failure);
             return null;
+        });
+        if (plan != null) {
+            problem = null;
         }
+        return plan;
     }
 
     Stream<Problem> problems() {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.internal.state.reminder.CheckCommand;
@@ -51,7 +52,7 @@ final class DeferredReminderCalls {
         if (node == null || (!needsStore && !node.isTimeInDoubt() && !last.containsKey(key))) {
             return call.get();
         }
-        CompletableFuture<Void> made = new CompletableFuture<>();
+        CompletableFuture<Void> made = new NodeFuture<>();
         CompletableFuture<Void> before =
                 Objects.requireNonNullElse(last.put(key, made), CompletableFuture.completedFuture(null));
         CompletableFuture<CompletionStage<T>> result = before.thenCompose(turn -> awaitTime(node, key))

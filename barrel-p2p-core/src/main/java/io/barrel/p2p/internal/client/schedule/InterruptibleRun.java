@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.internal.state.task.RunResult;
 import java.util.Map;
 import java.util.Objects;
@@ -27,10 +29,8 @@ final class InterruptibleRun {
     private volatile @Nullable Map<String, String> loggingContext;
     private @Nullable Throwable failure;
 
-    /** What is run. */
-    interface Work {
-        void run() throws Exception;
-    }
+    /** Whether the work has ended with its interrupt flag set. */
+    private boolean flagged;
 
     /**
      * Runs it on the calling thread. A run that was interrupted is no success even if it returns: it is unknown whether
@@ -38,33 +38,28 @@ final class InterruptibleRun {
      *
      * @param failed called if it did not succeed, with what it threw, if anything
      */
-    RunResult run(Work work, BiConsumer<RunResult, @Nullable Throwable> failed) {
-        try {
-            loggingContext = MDC.getCopyOfContextMap();
-            if (begin()) {
-                work.run();
-            }
-        } catch (Throwable e) {
-            // Any failure is caught, because a run without a result would never end.
-            failure = e;
-        }
-        RunResult result = end(failure == null ? null : RunResult.failed(failure));
-        if (failure instanceof RunNotStartedException) {
+    RunResult run(ApplicationCode.Action work, BiConsumer<RunResult, @Nullable Throwable> failed) {
+        loggingContext = MDC.getCopyOfContextMap();
+        ApplicationCode.run(
+                () -> {
+                    try {
+                        if (begin()) {
+                            work.run();
+                        }
+                    } finally {
+                        end();
+                    }
+                },
+                thrown -> failure = thrown);
+        RunResult result = result();
+        if (failure != null && Throwables.original(failure) instanceof RunNotStartedException) {
             // Even if its timeout has passed meanwhile.
             return RunResult.NOT_STARTED;
         }
         if (result.kind() != RunResult.Kind.DONE) {
-            reportFailure(failed, result);
+            inLoggingContext(() -> failed.accept(result, failure));
         }
         return result;
-    }
-
-    private void reportFailure(BiConsumer<RunResult, @Nullable Throwable> failed, RunResult result) {
-        try {
-            inLoggingContext(() -> failed.accept(result, failure));
-        } catch (RuntimeException | LinkageError e) {
-            // A failure whose own methods fail cannot be logged. The result names its class.
-        }
     }
 
     private synchronized boolean begin() {
@@ -72,14 +67,17 @@ final class InterruptibleRun {
         return interruptResult == null;
     }
 
-    private synchronized RunResult end(@Nullable RunResult failed) {
+    private synchronized void end() {
         runner = null;
         // Clears the flag: the thread runs something else later.
-        boolean flagged = Thread.interrupted();
+        flagged = Thread.interrupted();
+    }
+
+    private synchronized RunResult result() {
         if (interruptResult != null) {
             return interruptResult;
         }
-        return failed != null ? failed : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
+        return failure != null ? RunResult.failed(failure) : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
     }
 
     /** Interrupts the work. The first result that is given here is that of the run. */

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.schedule;
 
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
@@ -496,24 +497,25 @@ public final class RemindersClient implements Reminders, Capability {
     private void computePlan(ReminderPlanRequest request) {
         TaskDefinition definition = request.definition();
         TopicHandler topic = topics.get(request.topic());
-        try {
-            TickPlan plan = TickPlan.repeated(
-                    readers.read(definition.recurrence()),
-                    definition.options(),
-                    request.due(),
-                    request.after(),
-                    request.now());
-            submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), plan));
-            if (topic != null) {
-                topic.onPlanned(request.name());
-            }
-        } catch (RuntimeException | LinkageError e) {
-            submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null));
-            if (topic != null) {
-                topic.failedPlan = new TopicHandler.FailedPlan(request.name(), definition.recurrence(), e);
-                topic.problems(request.topic(), view().orElseGet(ReminderView::new))
-                        .forEach(onProblem);
-            }
+        TickPlan plan = ApplicationCode.<@Nullable TickPlan>call(
+                () -> TickPlan.repeated(
+                        readers.read(definition.recurrence()),
+                        definition.options(),
+                        request.due(),
+                        request.after(),
+                        request.now()),
+                failure -> {
+                    if (topic != null) {
+                        topic.failedPlan =
+                                new TopicHandler.FailedPlan(request.name(), definition.recurrence(), failure);
+                        topic.problems(request.topic(), view().orElseGet(ReminderView::new))
+                                .forEach(onProblem);
+                    }
+                    return null;
+                });
+        submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), plan));
+        if (plan != null && topic != null) {
+            topic.onPlanned(request.name());
         }
     }
 

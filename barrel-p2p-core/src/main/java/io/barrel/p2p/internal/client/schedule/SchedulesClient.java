@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.problem.Problem;
@@ -355,7 +356,7 @@ public final class SchedulesClient implements Schedules, Capability {
         if (node == null || (jobs.isEmpty() && activeRuns.isEmpty() && !handlesReminders)) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<Void> ends = new CompletableFuture<>();
+        CompletableFuture<Void> ends = new NodeFuture<>();
         synchronized (this) {
             if (!retired.isDone()) {
                 return retired;

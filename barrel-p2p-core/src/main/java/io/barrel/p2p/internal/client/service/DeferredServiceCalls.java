@@ -1,7 +1,9 @@
 package io.barrel.p2p.internal.client.service;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.framing.Buffers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -171,7 +173,7 @@ final class DeferredServiceCalls {
         private final long dueNanos;
         private final long deadlineNanos;
         private final BiFunction<ByteBuffer, Duration, CompletionStage<T>> call;
-        private final CompletableFuture<T> result = new CompletableFuture<>();
+        private final CompletableFuture<T> result = new NodeFuture<>();
         private final Runnable invocation = withContext.apply(this::invoke);
 
         DeferredCall(
@@ -193,11 +195,8 @@ final class DeferredServiceCalls {
                 return;
             }
             long left = Math.max(1_000_000, deadlineNanos - nanos.getAsLong());
-            try {
-                follow(call.apply(payload, Duration.ofNanos(left)).toCompletableFuture());
-            } catch (RuntimeException | Error e) {
-                follow(CompletableFuture.failedFuture(e));
-            }
+            follow(ApplicationCode.call(
+                    () -> Futures.of(call.apply(payload, Duration.ofNanos(left))), CompletableFuture::failedFuture));
         }
 
         /** Stages that depend on the result may block, and must not delay the calls after this one. */

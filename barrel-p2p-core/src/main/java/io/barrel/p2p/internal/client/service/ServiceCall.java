@@ -1,6 +1,8 @@
 package io.barrel.p2p.internal.client.service;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -103,10 +106,10 @@ final class ServiceCall {
     }
 
     /** A node may be gone. Confirming that takes seconds, and an idempotent call does not wait for it. Any thread. */
-    void onSuspected(NodeId node) {
+    void onSuspected(NodeId node, Executor failovers) {
         Attempt attempt = current;
         if (idempotent && attempt != null && attempt.node().equals(node) && !attempt.last()) {
-            attempt.cancel();
+            Tasks.executeOrDrop(failovers, attempt::cancel);
         }
     }
 
@@ -133,11 +136,7 @@ final class ServiceCall {
 
     /** If the choice of the caller throws, the call fails with that. */
     private void retry() {
-        try {
-            attempt();
-        } catch (RuntimeException | Error e) {
-            result.completeExceptionally(e);
-        }
+        ApplicationCode.run(this::attempt, result::completeExceptionally);
     }
 
     private boolean canRetry(Throwable failure) {

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.service;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -311,7 +313,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
 
     private <T> CompletionStage<T> awaitable(CompletionStage<T> result) {
         ServicePort node = running.get().orElse(null);
-        return node == null ? result : node.awaitable(result.toCompletableFuture());
+        return node == null ? result : node.awaitable(Futures.of(result));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
@@ -322,10 +324,10 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
         return reply;
     }
 
-    /** Handles an event of the cluster. On the thread of events. */
-    public void onEvent(NodeEvent event) {
+    /** Handles an event of the cluster without blocking. A failover calls application code, on that executor. */
+    public void onEvent(NodeEvent event, Executor failovers) {
         if (event instanceof MemberSuspected suspected) {
-            repeatables.forEach(call -> call.onSuspected(suspected.node()));
+            repeatables.forEach(call -> call.onSuspected(suspected.node(), failovers));
         }
     }
 

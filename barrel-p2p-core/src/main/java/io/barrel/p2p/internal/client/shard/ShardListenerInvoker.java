@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.shard;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.memory.Throttle;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.state.claim.CallbackKind;
@@ -79,15 +80,11 @@ final class ShardListenerInvoker {
     }
 
     /** Calls a method of the listener. Returns false if it threw, which is logged. */
-    boolean call(Method method, int partition, Runnable call) {
-        try {
-            call.run();
-            return true;
-        } catch (Throwable e) {
-            // Other languages throw undeclared checked exceptions, and the partition must still get its next call.
+    boolean call(Method method, int partition, ApplicationCode.Action call) {
+        return ApplicationCode.run(call, failure -> {
             String methodName = method.name().toLowerCase(Locale.ROOT);
             log.atLevel(shouldLog(methodName) ? Level.ERROR : Level.DEBUG)
-                    .setCause(e)
+                    .setCause(failure)
                     .addKeyValue("shards", name)
                     .addKeyValue("partition", partition)
                     .log(
@@ -100,8 +97,7 @@ final class ShardListenerInvoker {
                                 case RELEASING -> "The partition is reported as lost and handed over";
                                 case LOST -> "Its work may overlap with that of the next owner";
                             });
-            return false;
-        }
+        });
     }
 
     /** A call of {@code releasing} has outlasted its timeout. */

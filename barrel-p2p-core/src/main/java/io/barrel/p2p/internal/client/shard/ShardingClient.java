@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.shard;
 
 import static io.barrel.p2p.internal.state.claim.ShardEvents.NAMES;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -94,7 +95,7 @@ public final class ShardingClient implements Sharding, Capability {
     @SuppressWarnings("FutureReturnValueIgnored") // abandoning does not fail
     public CompletableFuture<Void> retireNow() {
         return forAll(group -> {
-            CompletableFuture<Void> waited = new CompletableFuture<>();
+            CompletableFuture<Void> waited = new NodeFuture<>();
             claims.schedule(LocalPartition.LOST_MILLIS, () -> waited.complete(null));
             group.abandon().thenRun(() -> waited.complete(null));
             return waited.thenCompose(done -> group.pause());

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.client.stream;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.protocol.stream.StreamKey;
@@ -26,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Passes the streams that other nodes open to the handlers of this one. Kept over restarts of the node.
@@ -113,27 +115,24 @@ public final class StreamAcceptor implements Capability {
 
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for it
     private static void serve(DefaultPeerStream stream, StreamHandler handler) {
-        try {
-            handler.onStream(stream);
-            if (!handler.isAsynchronous()) {
-                stream.finish();
-                stream.close();
-            }
-        } catch (StreamException e) {
-            log.atDebug()
-                    .setCause(e)
-                    .addKeyValue("tag", stream.tag())
-                    .addKeyValue("peer", stream.node())
-                    .log("The {} ended while its handler used it", stream);
-            stream.reset(PeerStream.FAILED);
-        } catch (Throwable e) {
-            // Any failure is caught, because the other application must not wait forever.
-            log.atWarn()
-                    .setCause(e)
-                    .addKeyValue("tag", stream.tag())
-                    .addKeyValue("peer", stream.node())
-                    .log("The handler of the {} failed", stream);
-            stream.reset(PeerStream.FAILED);
-        }
+        ApplicationCode.run(
+                () -> {
+                    handler.onStream(stream);
+                    if (!handler.isAsynchronous()) {
+                        stream.finish();
+                        stream.close();
+                    }
+                },
+                failure -> {
+                    boolean ended = failure instanceof StreamException;
+                    log.atLevel(ended ? Level.DEBUG : Level.WARN)
+                            .setCause(failure)
+                            .addKeyValue("tag", stream.tag())
+                            .addKeyValue("peer", stream.node())
+                            .log(
+                                    ended ? "The {} ended while its handler used it" : "The handler of the {} failed",
+                                    stream);
+                    stream.reset(PeerStream.FAILED);
+                });
     }
 }

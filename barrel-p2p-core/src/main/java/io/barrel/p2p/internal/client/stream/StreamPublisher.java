@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.stream;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.protocol.stream.StreamChannel;
 import io.barrel.p2p.stream.PeerStream;
@@ -13,6 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Passes what arrives on a stream to one subscriber.
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may call it. An atomic counter admits one signalling thread at a time, which owns the buffers.
  */
 final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.stream.StreamPublisher");
 
     private final StreamChannel channel;
     private final AtomicBoolean subscribed = new AtomicBoolean();
@@ -125,12 +130,15 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
 
         /** A subscriber that fails gets nothing more, and the other application must not wait for it. */
         private void next(ByteBuffer content) {
+            boolean returned = false;
             try {
                 subscriber.onNext(content);
-            } catch (RuntimeException | Error e) {
-                terminated = true;
-                channel.reset(PeerStream.FAILED);
-                throw e;
+                returned = true;
+            } finally {
+                if (!returned) {
+                    terminated = true;
+                    channel.reset(PeerStream.FAILED);
+                }
             }
         }
 
@@ -153,7 +161,9 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
             reading = true;
             channel.read().whenComplete((next, failure) -> {
                 outcome = new Outcome(next, failure);
-                proceed();
+                ApplicationCode.run(
+                        this::proceed,
+                        thrown -> log.atWarn().setCause(thrown).log("The subscriber of a stream failed"));
             });
         }
     }

@@ -5,6 +5,7 @@ import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.discovery.DnsDiscovery;
 import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.discovery.StaticDiscovery;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.internal.base.error.ProcessLimit;
 import io.barrel.p2p.internal.base.problem.Problem;
@@ -318,29 +319,30 @@ public final class DiscoveryChain {
             String operation,
             Map<String, String> failed,
             SerializedBackend.BackendCall call) {
-        String name = backend.backend().name();
-        try {
-            backend.invoke(call);
-            failures.remove(new Call(backend, operation));
-        } catch (IOException | RuntimeException | LinkageError e) {
-            if (e instanceof LinkageError error && isBuiltIn(backend.backend())) {
-                throw error;
-            }
-            String reason = operation + " failed: " + FileProblem.of(e);
-            failed.put(name, reason);
-            Call key = new Call(backend, operation);
-            boolean lasting = failures.containsKey(key) || operation.equals(ANNOUNCEMENT);
-            String fix = ProcessLimit.remedy(e)
-                    .orElse("Repair that source, or correct barrel.p2p.contact-nodes and barrel.p2p.discovery.*.");
-            if (failures.put(key, new Failure(reason, fix, lasting)) == null) {
-                // The message of a checked exception says enough; anything else is a defect and needs its stack trace.
-                (e instanceof IOException ? log.atInfo() : log.atWarn().setCause(e))
-                        .addKeyValue("sourceName", name)
-                        .log("Discovery backend '{}': {}", name, LogSafeText.of(reason));
-            }
-        } finally {
-            // An interrupt was meant for this backend, even if it came too late; the next one has its own time.
-            Thread.interrupted();
+        Call key = new Call(backend, operation);
+        if (ApplicationCode.run(() -> backend.invoke(call), failure -> onFailed(key, failure, failed))) {
+            failures.remove(key);
+        }
+        // An interrupt was meant for this backend, even if it came too late; the next one has its own time.
+        Thread.interrupted();
+    }
+
+    private void onFailed(Call call, Throwable failure, Map<String, String> failed) {
+        DiscoveryBackend backend = call.backend().backend();
+        if (failure instanceof Error error && isBuiltIn(backend)) {
+            throw error;
+        }
+        String name = backend.name();
+        String reason = call.operation() + " failed: " + FileProblem.of(failure);
+        failed.put(name, reason);
+        boolean lasting = failures.containsKey(call) || call.operation().equals(ANNOUNCEMENT);
+        String fix = ProcessLimit.remedy(failure)
+                .orElse("Repair that source, or correct barrel.p2p.contact-nodes and barrel.p2p.discovery.*.");
+        if (failures.put(call, new Failure(reason, fix, lasting)) == null) {
+            // The message of a checked exception says enough; anything else is a defect and needs its stack trace.
+            (failure instanceof IOException ? log.atInfo() : log.atWarn().setCause(failure))
+                    .addKeyValue("sourceName", name)
+                    .log("Discovery backend '{}': {}", name, LogSafeText.of(reason));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.link;
 
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -27,12 +28,12 @@ public interface Loop extends Executor {
     Cancellable schedule(Runnable task, long delayMillis);
 
     /**
-     * A future the application may wait for. On a loop with virtual time, waiting for it advances the time.
+     * A future the application may wait for, also in a callback. On a loop with virtual time, waiting for it advances the time.
      *
      * @param future completed because of this loop
      */
     default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
-        return future;
+        return future instanceof NodeFuture ? future : new NodeFuture<T>().follow(future);
     }
 
     /**

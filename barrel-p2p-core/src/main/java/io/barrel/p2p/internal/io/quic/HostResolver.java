@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.wire.NodeId;
@@ -106,13 +107,8 @@ final class HostResolver implements AutoCloseable {
     private <T> CompletionStage<T> lookUp(String what, Callable<T> query) {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
-            executor.execute(() -> {
-                try {
-                    result.complete(query.call());
-                } catch (Exception | Error e) {
-                    result.completeExceptionally(e);
-                }
-            });
+            executor.execute(
+                    () -> ApplicationCode.run(() -> result.complete(query.call()), result::completeExceptionally));
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(new UnknownHostException(what + ": too many names are being resolved"));
         }

@@ -215,7 +215,8 @@ public final class Delivery {
         return conversation.ordering.end(this);
     }
 
-    boolean isStarted() {
+    /** Whether a handler has got it. Any thread. */
+    public boolean isStarted() {
         return started;
     }
 

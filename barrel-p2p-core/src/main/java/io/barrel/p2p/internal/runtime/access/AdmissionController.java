@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.access;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -106,21 +107,24 @@ public final class AdmissionController {
 
         private boolean admits(AdmissionPolicy policy) {
             currentPolicy = policy;
-            try {
-                boolean admitted = policy.admits(candidate);
-                log.atDebug()
-                        .addKeyValue("peer", candidate.node())
-                        .log("{} {} {}", policy, admitted ? "admits" : "refuses", candidate.node());
-                return admitted;
-            } catch (RuntimeException | Error e) {
-                // After the timeout, or while the node stops, a policy may throw because it was interrupted.
-                if (expired || executor.isShutdown()) {
-                    log.atDebug().setCause(e).log("The admission policy {} was interrupted", policy);
-                } else {
-                    report(candidate, "the admission policy " + policy + " failed", e);
-                }
-                return false;
-            }
+            return !expired
+                    && ApplicationCode.call(() -> ask(policy), failure -> {
+                        // After the timeout, or while the node stops, a policy may throw because it was interrupted.
+                        if (expired || executor.isShutdown()) {
+                            log.atDebug().setCause(failure).log("The admission policy {} was interrupted", policy);
+                        } else {
+                            report(candidate, "the admission policy " + policy + " failed", failure);
+                        }
+                        return false;
+                    });
+        }
+
+        private boolean ask(AdmissionPolicy policy) {
+            boolean admitted = policy.admits(candidate);
+            log.atDebug()
+                    .addKeyValue("peer", candidate.node())
+                    .log("{} {} {}", policy, admitted ? "admits" : "refuses", candidate.node());
+            return admitted;
         }
 
         private void expire(Future<?> task) {

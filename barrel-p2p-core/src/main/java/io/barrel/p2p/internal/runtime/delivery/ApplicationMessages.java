@@ -51,6 +51,7 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
     private final Consumer<ExchangeInput> machine;
     private final RequestStatistics statistics;
     private final HandlerDispatcher dispatcher;
+    private final HandlerDispatcher internalDispatcher;
     private final InFlightLimit limit;
     private final BufferPool pool = new BufferPool();
     private final OneWayBatcher casts;
@@ -81,7 +82,13 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
         this.limit =
                 new InFlightLimit("messages", MAX_PENDING, dependencies.memory().sent());
         this.casts = new OneWayBatcher(this, requests, limit);
-        this.dispatcher = new HandlerDispatcher(dependencies, input -> requests.post(() -> feed(input)), loop);
+        Consumer<ExchangeInput> post = input -> requests.post(() -> feed(input));
+        this.dispatcher = new HandlerDispatcher(dependencies, post, loop);
+        this.internalDispatcher = new HandlerDispatcher(dependencies.internal(), post, loop);
+    }
+
+    private HandlerDispatcher dispatcherOf(Delivery delivery) {
+        return HandlerInvoker.isInternal(delivery.message().address()) ? internalDispatcher : dispatcher;
     }
 
     /** The payload is copied once the limit has capacity for it. */
@@ -131,7 +138,9 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
     @Override
     public MessagingStatus status() {
         return new MessagingStatus(
-                limit.inFlight(), dispatcher.handling(), dependencies.handlers().size());
+                limit.inFlight(),
+                dispatcher.handling() + internalDispatcher.handling(),
+                dependencies.handlers().size());
     }
 
     /** Utilization of the in-flight limit, from 0 to 1. Any thread. */
@@ -159,7 +168,7 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
     void feed(ExchangeInput input) {
         machine.accept(input);
         if (input instanceof ExchangeInput.HandlerReturned taken) {
-            dispatcher.onFinished(taken.delivery());
+            dispatcherOf(taken.delivery()).onFinished(taken.delivery());
         }
         if (!sampling && limit.inFlight() > 0) {
             sampling = true;
@@ -174,17 +183,17 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
 
     @Override
     public void deliver(Delivery delivery) {
-        dispatcher.deliver(delivery);
+        dispatcherOf(delivery).deliver(delivery);
     }
 
     @Override
     public void deliverOutOfOrder(Delivery delivery, boolean first) {
-        dispatcher.deliverNested(delivery, first);
+        dispatcherOf(delivery).deliverNested(delivery, first);
     }
 
     @Override
     public void refuse(ExchangeOutput.Refuse refusal) {
-        dispatcher.reject(refusal);
+        dispatcherOf(refusal.delivery()).reject(refusal);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import java.util.Collection;
 import java.util.concurrent.ExecutorService;
@@ -16,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers events to listeners, in order, on its own executor. The queue is bounded. Events that do not fit are dropped
- * and counted, so that a blocked listener causes no other harm than lost events. Any thread may queue an event, and the
- * one {@code -events} thread calls the listeners; they share the queue of the executor and a volatile field.
+ * Delivers events in order: first to the {@link InternalSubscriber}s on the {@code -subscribers} thread, and then to
+ * the application's listeners on the {@code -events} thread. The queues are bounded. Events that do not fit are dropped
+ * and counted, so that a blocked listener causes no other harm than lost events. Any thread may queue an event; the
+ * threads share the queues of the executors and a volatile field.
  */
 public final class EventDispatcher {
 
@@ -27,6 +31,7 @@ public final class EventDispatcher {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.EventDispatcher");
 
+    private final ExecutorService internalExecutor;
     private final ExecutorService executor;
     private final Collection<Consumer<? super NodeEvent>> listeners;
     private final LongAdder dropped;
@@ -36,15 +41,19 @@ public final class EventDispatcher {
     /**
      * A dispatcher.
      *
-     * @param executor runs one task at a time and refuses more than {@link #CAPACITY}; shut down by {@link #close}
+     * @param internalExecutor runs one task at a time and refuses more than {@link #CAPACITY}; shut down by {@link
+     *     #close}
+     * @param executor likewise, for the application's listeners
      * @param listeners called for each event; they may change at any time, so iterating must be safe meanwhile
      * @param dropped counts events that did not fit into the queue
      */
     public EventDispatcher(
+            ExecutorService internalExecutor,
             ExecutorService executor,
             Collection<Consumer<? super NodeEvent>> listeners,
             LongAdder dropped,
             Problems problems) {
+        this.internalExecutor = internalExecutor;
         this.executor = executor;
         this.listeners = listeners;
         this.dropped = dropped;
@@ -58,11 +67,18 @@ public final class EventDispatcher {
 
     /** Queues another kind of notification for its own listeners, in order with events. Any thread, never blocks. */
     public <T> void enqueue(Collection<Consumer<? super T>> to, T notification) {
+        execute(internalExecutor, () -> {
+            deliver(to, notification, null);
+            execute(executor, () -> deliverToApplication(to, notification));
+        });
+    }
+
+    private void execute(ExecutorService on, Runnable delivery) {
         try {
-            executor.execute(() -> deliver(to, notification));
+            on.execute(delivery);
         } catch (RejectedExecutionException e) {
             dropped.increment();
-            if (!executor.isShutdown()) {
+            if (!on.isShutdown()) {
                 problems.record(ProblemCode.EVENTS_DROPPED, null, EventDispatcher::dropped);
             }
         }
@@ -77,6 +93,7 @@ public final class EventDispatcher {
 
     /** Delivers what is queued, for at most {@code millis}, then ends; ends at once if a listener calls it. */
     public void close(long millis) {
+        ExecutorShutdown.close(internalExecutor, millis);
         executor.shutdown();
         if (Thread.currentThread() == delivering) {
             return;
@@ -92,26 +109,28 @@ public final class EventDispatcher {
         }
     }
 
-    private <T> void deliver(Collection<Consumer<? super T>> to, T notification) {
+    private <T> void deliverToApplication(Collection<Consumer<? super T>> to, T notification) {
+        String type = notification.getClass().getSimpleName();
         delivering = Thread.currentThread();
         try {
-            for (Consumer<? super T> listener : to) {
-                deliver(listener, notification);
-                ExecutorShutdown.clearInterruptUnlessShutDown(executor);
-            }
+            deliver(to, notification, CallSite.of("event:" + type, "a listener to the event " + type, () -> false));
         } finally {
             delivering = null;
         }
     }
 
-    private static <T> void deliver(Consumer<? super T> listener, T notification) {
-        try {
-            listener.accept(notification);
-        } catch (RuntimeException | Error e) {
-            log.atError()
-                    .setCause(e)
-                    .addKeyValue("eventText", notification)
-                    .log("A listener failed on {}", notification);
+    /** Calls the application's listeners at a site, or else the internal subscribers. */
+    private static <T> void deliver(Collection<Consumer<? super T>> to, T notification, @Nullable CallSite site) {
+        for (Consumer<? super T> listener : to) {
+            if ((listener instanceof InternalSubscriber) == (site == null)) {
+                ApplicationCode.run(
+                        site,
+                        () -> listener.accept(notification),
+                        failure -> log.atError()
+                                .setCause(failure)
+                                .addKeyValue("eventText", notification)
+                                .log("A listener failed on {}", notification));
+            }
         }
     }
 }

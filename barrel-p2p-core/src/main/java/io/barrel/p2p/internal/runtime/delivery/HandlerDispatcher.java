@@ -1,15 +1,16 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.memory.FairQueue;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
-import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingFailure;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -217,8 +219,10 @@ final class HandlerDispatcher {
     }
 
     private Mailbox mailbox(Delivery delivery, boolean first) {
-        Mailbox mailbox =
-                open.computeIfAbsent(delivery.orderingKey(), queue -> new Mailbox(delivery.conversationKey()));
+        Mailbox mailbox = open.computeIfAbsent(
+                delivery.orderingKey(),
+                queue -> new Mailbox(
+                        delivery.conversationKey(), delivery.message().address()));
         if (first) {
             handling.add(delivery.messageCount());
             mailbox.unfinished++;
@@ -263,9 +267,10 @@ final class HandlerDispatcher {
     }
 
     /** The messages of one conversation, or one that its handler takes out of order. */
-    private final class Mailbox {
+    private final class Mailbox implements CallSite {
 
         private final Object conversation;
+        private final String address;
         private final Queue<Delivery> waiting = new ConcurrentLinkedQueue<>();
         private final AtomicInteger size = new AtomicInteger();
 
@@ -281,8 +286,31 @@ final class HandlerDispatcher {
         /** End of its time slice, if others wait for a thread. Used by that thread only. */
         private long sliceEnds;
 
-        Mailbox(Object conversation) {
+        Mailbox(Object conversation, String address) {
             this.conversation = conversation;
+            this.address = address;
+        }
+
+        @Override
+        public String subject() {
+            return HandlerInvoker.service(address).map("service:"::concat).orElse("handler:" + address);
+        }
+
+        @Override
+        public String description() {
+            return HandlerInvoker.service(address).map("the service "::concat).orElse("the handler of " + address);
+        }
+
+        /** A message whose caller has timed out stays in its mailbox. */
+        @Override
+        public Backlog backlog(boolean saturated) {
+            Delivery running = current;
+            boolean withinBatch = running != null && running.messageCount() > 1 && running.remaining() > 0;
+            return Stream.concat(Stream.of(this), saturated ? ready.elements().stream() : Stream.empty())
+                    .flatMap(mailbox -> mailbox.waiting.stream().filter(next -> mailbox != this || !next.isStarted()))
+                    .map(next -> next.message().wantsReply() ? Backlog.CALLS : Backlog.ONE_WAY)
+                    .max(Comparator.naturalOrder())
+                    .orElse(withinBatch ? Backlog.ONE_WAY : Backlog.NONE);
         }
 
         void add(Delivery delivery) {
@@ -377,8 +405,7 @@ final class HandlerDispatcher {
             if (delivery.messageCount() > 1) {
                 finished = handleEach(delivery, mailbox);
             } else if (!delivery.isCancelled()) {
-                response = invoker.invoke(delivery, delivery.message());
-                ExecutorShutdown.clearInterruptUnlessShutDown(executor);
+                response = invoker.invoke(mailbox, delivery, delivery.message());
             }
         } finally {
             if (finished) {
@@ -401,19 +428,18 @@ final class HandlerDispatcher {
                 return false;
             }
             mailbox.current = batch;
-            callNext(batch);
-            ExecutorShutdown.clearInterruptUnlessShutDown(executor);
+            callNext(batch, mailbox);
             handling.decrement();
         }
         return true;
     }
 
     /** A message for which there is no memory is lost, as if its handler had failed. */
-    private void callNext(Delivery batch) {
+    private void callNext(Delivery batch, Mailbox mailbox) {
         try {
             Message next = batch.next();
             if (next != null) {
-                invoker.invoke(batch, next);
+                invoker.invoke(mailbox, batch, next);
             }
         } catch (OutOfMemoryError e) {
             HandlerInvoker.failed(batch, e, Level.WARN);

@@ -1,6 +1,8 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.messaging.CodedException;
@@ -22,7 +24,7 @@ record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer pa
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     static HandlerFailure of(Throwable thrown) {
-        Throwable failure = Futures.cause(thrown);
+        Throwable failure = Futures.cause(Throwables.original(thrown));
         if (failure instanceof ErrorPayloadException detailed && detailed.getCause() != null) {
             boolean fits = detailed.payload().remaining() <= ErrorPayloadException.MAX_PAYLOAD;
             return of(detailed.getCause(), fits ? detailed.payload().asReadOnlyBuffer() : EMPTY);
@@ -30,7 +32,8 @@ record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer pa
         return of(failure, EMPTY);
     }
 
-    private static HandlerFailure of(Throwable failure, ByteBuffer payload) {
+    private static HandlerFailure of(Throwable original, ByteBuffer payload) {
+        Throwable failure = Throwables.printable(original);
         if (isRequestCycle(failure)) {
             // Each handler would add the message of the next one, and the reason would be cut off at the end.
             return new HandlerFailure(
@@ -40,17 +43,10 @@ record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer pa
                     payload);
         }
         String type = Redaction.className(failure);
-        try {
-            return new HandlerFailure(
-                    failure,
-                    failure.toString(),
-                    failure instanceof CodedException coded ? coded.errorCode() : type,
-                    payload);
-        } catch (RuntimeException | LinkageError e) {
-            // The methods of the exception are code of the application, which may fail, and the caller still waits for
-            // an answer.
-            return new HandlerFailure(new IllegalStateException(type + " cannot say what it is", e), type, type, EMPTY);
-        }
+        String error = original instanceof CodedException coded
+                ? ApplicationCode.call(coded::errorCode, unreadable -> type)
+                : type;
+        return new HandlerFailure(failure, failure.toString(), error, payload);
     }
 
     private static boolean isRequestCycle(Throwable failure) {

@@ -1,5 +1,8 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
+import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.HandlerRegistry;
@@ -13,9 +16,10 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +35,8 @@ final class HandlerInvoker {
 
     // The documented name of the logger.
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.Inboxes");
+
+    private static final String SERVICES = ServiceNames.address("");
 
     private final HandlerRegistry handlers;
     private final Consumer<ExchangeInput> post;
@@ -54,7 +60,7 @@ final class HandlerInvoker {
      * @return the response if it is ready when the handler returns; null if not, or if none is wanted
      */
     @Nullable
-    ExchangeInput invoke(Delivery delivery, Message message) {
+    ExchangeInput invoke(CallSite site, Delivery delivery, Message message) {
         MessageHandler handler = handlers.find(message);
         if (handler == null) {
             onDropped(message, MessagingFailure.NO_HANDLER);
@@ -64,29 +70,42 @@ final class HandlerInvoker {
         Delivery before = HandlerContext.current();
         HandlerContext.set(delivery);
         try {
-            CompletionStage<ByteBuffer> result = handler.onMessage(message);
-            if (!message.wantsReply()) {
-                if (result instanceof CompletableFuture<?> future
-                        && future.toCompletableFuture().isCompletedExceptionally()) {
-                    result.whenComplete((reply, failure) -> reportIfRefused(message, HandlerFailure.of(failure)));
-                }
-                return null;
-            }
-            Reply reply = new Reply(delivery);
-            result.whenComplete(reply);
-            return reply.responseIfReady();
-        } catch (Throwable e) {
-            // Any failure is caught, because the messages after this one must not wait forever.
-            return failed(delivery, e, Level.WARN);
+            return ApplicationCode.<@Nullable ExchangeInput>call(
+                    site,
+                    () -> respond(delivery, message, handler.onMessage(message)),
+                    failure -> failed(delivery, failure, Level.WARN));
         } finally {
             // In a simulation, time passes while a handler runs.
             HandlerContext.set(before);
         }
     }
 
+    /** Unlike {@code whenComplete}, {@code handle} does not print the failure of the stage, which may fail. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callbacks do not fail
+    private @Nullable ExchangeInput respond(Delivery delivery, Message message, CompletionStage<ByteBuffer> result) {
+        if (!message.wantsReply()) {
+            if (result instanceof CompletableFuture<ByteBuffer> future
+                    && Futures.of(future).isCompletedExceptionally()) {
+                result.handle((reply, failure) -> {
+                    reportIfRefused(message, HandlerFailure.of(failure));
+                    return reply;
+                });
+            }
+            return null;
+        }
+        Reply reply = new Reply(delivery);
+        result.handle(reply);
+        return reply.responseIfReady();
+    }
+
+    /** The service that an address belongs to; empty if it belongs to none. */
+    static Optional<String> service(String address) {
+        return address.startsWith(SERVICES) ? Optional.of(address.substring(SERVICES.length())) : Optional.empty();
+    }
+
     /** Whether the cluster itself sends to that address. It repairs its losses. */
     static boolean isInternal(String address) {
-        return address.startsWith(Messaging.RESERVED_PREFIX) && !address.startsWith(ServiceNames.address(""));
+        return address.startsWith(Messaging.RESERVED_PREFIX) && !address.startsWith(SERVICES);
     }
 
     /** Reports a message that no handler gets, unless a caller waits to learn of that. */
@@ -112,7 +131,7 @@ final class HandlerInvoker {
     }
 
     /** Receives the result of the handler's stage. */
-    private final class Reply implements BiConsumer<@Nullable ByteBuffer, @Nullable Throwable> {
+    private final class Reply implements BiFunction<@Nullable ByteBuffer, @Nullable Throwable, ExchangeInput> {
 
         private final Delivery delivery;
         private @Nullable ExchangeInput response;
@@ -123,15 +142,16 @@ final class HandlerInvoker {
         }
 
         @Override
-        public void accept(@Nullable ByteBuffer payload, @Nullable Throwable failure) {
+        public ExchangeInput apply(@Nullable ByteBuffer payload, @Nullable Throwable failure) {
             ExchangeInput created = toResponse(delivery, payload, failure);
             synchronized (this) {
                 if (!returned) {
                     response = created;
-                    return;
+                    return created;
                 }
             }
             post.accept(created);
+            return created;
         }
 
         /** The response; null if it completes later and is posted then. */

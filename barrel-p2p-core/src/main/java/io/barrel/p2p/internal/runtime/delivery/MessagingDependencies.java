@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
  * @param handlers the handlers of the application
  * @param executor runs handlers
  * @param nestedExecutor runs the handlers of nested requests while the regular handler threads are blocked
+ * @param internalExecutor runs the handlers of the node's own messages
  * @param failures takes the one-way messages that fail or are dropped
  */
 public record MessagingDependencies(
@@ -22,8 +23,15 @@ public record MessagingDependencies(
         HandlerRegistry handlers,
         ExecutorService executor,
         ExecutorService nestedExecutor,
+        ExecutorService internalExecutor,
         FailureReporter failures) {
 
     /** Maximum number of nested requests that are handled on extra threads at the same time. */
     public static final int MAX_NESTED = 256;
+
+    /** These dependencies for the node's own messages, which wait for no thread of the application's handlers. */
+    MessagingDependencies internal() {
+        return new MessagingDependencies(
+                config, memory, handlers, internalExecutor, internalExecutor, internalExecutor, failures);
+    }
 }

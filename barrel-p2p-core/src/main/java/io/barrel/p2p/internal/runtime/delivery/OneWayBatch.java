@@ -13,6 +13,8 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -162,41 +164,44 @@ final class OneWayBatch extends LoopTask {
         if (unsent != null) {
             unsent.release();
         }
-        boolean alone = count == 1;
         for (OneWayMessage from = first; from != null; from = first) {
-            OneWayMessage begin = from;
-            int chunkSize = Math.min(count, CompletionBatcher.BATCH);
-            OneWayMessage next = from;
-            for (int i = 0; i < chunkSize && next != null; i++) {
-                next = next.next();
-            }
-            Runnable completions = () -> completeAll(begin, chunkSize, completion);
-            if (!alone || !from.tryHandOff(completions)) {
-                complete(completions, chunkSize);
-            }
-            // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
-            first = next;
-            count -= chunkSize;
+            completeChunk(from, completion);
         }
         call = null;
         markDone();
     }
 
-    private void completeAll(OneWayMessage from, int chunkSize, Consumer<OneWayMessage> completion) {
+    private void completeChunk(OneWayMessage from, Consumer<OneWayMessage> completion) {
+        int chunkSize = Math.min(count, CompletionBatcher.BATCH);
+        OneWayMessage[] chunk = new OneWayMessage[chunkSize];
+        OneWayMessage next = from;
         int size = 0;
-        OneWayMessage counted = from;
-        for (int i = 0; i < chunkSize && counted != null; i++) {
-            size += counted.size;
-            counted = counted.next();
+        for (int i = 0; i < chunkSize; i++) {
+            chunk[i] = Objects.requireNonNull(next);
+            chunk[i].setCompletion(completion);
+            size += next.size;
+            next = next.next();
         }
+        int released = size;
         // Released first, so that the senders of these messages may send the next ones at once.
-        limit.release(chunkSize, size);
-        OneWayMessage cast = from;
-        for (int i = 0; i < chunkSize && cast != null; i++) {
-            OneWayMessage next = cast.unlink();
-            completion.accept(cast);
-            cast = next;
+        Runnable release = () -> limit.release(chunkSize, released);
+        Runnable alone = () -> {
+            release.run();
+            from.run();
+        };
+        if (count > 1 || !(from.tryHandOff(alone) || tryCompleteFor(from.owner(), alone))) {
+            List<Runnable> completions = new ArrayList<>(chunkSize + 1);
+            completions.add(release);
+            for (OneWayMessage cast : chunk) {
+                if (!tryCompleteFor(cast.owner(), cast)) {
+                    completions.add(cast);
+                }
+            }
+            complete(completions);
         }
+        // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
+        first = next;
+        count -= chunkSize;
     }
 
     /** The batch as one call of the messaging protocol. */

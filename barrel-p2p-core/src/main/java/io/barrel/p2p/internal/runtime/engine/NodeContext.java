@@ -144,8 +144,13 @@ public final class NodeContext {
 
             this.settings = settings();
             this.threads = new NodeExecutors(runtime, config.threads(), settings, loop, failed);
-            this.events =
-                    new EventDispatcher(threads.events, shared.listeners, shared.statistics.eventsDropped(), problems);
+            this.events = new EventDispatcher(
+                    threads.internalEvents,
+                    threads.events,
+                    shared.listeners,
+                    shared.statistics.eventsDropped(),
+                    problems);
+            problems.checkBlocked(threads::calls);
             this.completions = new CompletionBatcher(threads.replies, loop);
             this.requests = new LoopCallQueue(loop, completions);
         } catch (RuntimeException | Error e) {

@@ -224,6 +224,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                         handlers,
                         threads.handlers,
                         threads.nestedHandlers,
+                        threads.internalHandlers,
                         context.shared.failures),
                 requests,
                 feed::feed,

@@ -589,11 +589,11 @@ public final class NodeEngine
         shutdown.step(() -> context.transport.close(CloseReason.SHUTDOWN, GRACE_MILLIS));
         // Those that were added meanwhile.
         shutdown.step(context.requests::close);
-        shutdown.step(context.completions::finish);
         shutdown.step(() -> store.close(GRACE_MILLIS));
         shutdown.step(() -> durability.close(GRACE_MILLIS));
         shutdown.step(context.threads.sharedStore::shutdown);
-        context.threads.shutdown(shutdown, GRACE_MILLIS, context.capabilities::onGraceExpired);
+        context.threads.shutdown(
+                shutdown, GRACE_MILLIS, context.capabilities::onGraceExpired, context.completions::finish);
         shutdown.step(() -> context.events.close(GRACE_MILLIS));
         shutdown.step(context.data::close);
         shutdown.step(context.problems::endRun);

@@ -1,5 +1,8 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationExecutor;
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
+import io.barrel.p2p.internal.base.concurrent.RunningTask;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
@@ -11,6 +14,7 @@ import io.barrel.p2p.internal.runtime.storage.DiskWatchdog;
 import io.barrel.p2p.internal.state.claim.CallbackKind;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.stream.StreamConfig;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The thread pools of one run of a node: those that run application code, and those for its own blocking work. */
@@ -56,11 +61,8 @@ public final class NodeExecutors {
     /** Conversations that may wait for a thread: each has one task, or one per message if its handler is unordered. */
     private static final int HANDLER_TASKS = 65_536;
 
-    /** Futures that may complete at the same time, each with the stages that depend on it. */
-    private static final int REPLY_THREADS = 4;
-
-    /** Futures that may wait for such a thread. */
-    private static final int REPLY_TASKS = 65_536;
+    /** Handlers of the node's own messages that may run at once. They do not block. */
+    private static final int INTERNAL_HANDLER_THREADS = 4;
 
     private static final int MAX_QUEUED_TASKS = 1_024;
 
@@ -72,6 +74,12 @@ public final class NodeExecutors {
 
     private final NodeRuntime runtime;
     private final String prefix;
+
+    /** Those that call application code. */
+    private final List<ApplicationExecutor> application = new ArrayList<>();
+
+    /** Calls the node's own subscribers to events, and passes each event on to {@link #events}. */
+    final ExecutorService internalEvents;
 
     /** Calls listeners to events, one after the other. */
     final ExecutorService events;
@@ -96,6 +104,9 @@ public final class NodeExecutors {
 
     /** Runs the handlers of nested requests, while the threads of {@link #handlers} are blocked on their replies. */
     final ExecutorService nestedHandlers;
+
+    /** Runs the handlers of the node's own messages. */
+    final ExecutorService internalHandlers;
 
     /** Completes futures, and runs the stages that depend on them. */
     final ExecutorService replies;
@@ -139,45 +150,58 @@ public final class NodeExecutors {
         this.prefix = "barrel-p2p-" + settings.self().address().port() + "-";
         ThreadFactory user =
                 new FatalErrorThreadFactory(factory == null ? FatalErrorThreadFactory::daemon : factory, failed);
-        this.events = executor(user, "events", 1, EventDispatcher.CAPACITY);
-        this.gossip = executor(user, "gossip", settings.gossip().listenerThreads(), GOSSIP_TASKS);
+        this.events = forApplication(user, "events", 1, EventDispatcher.CAPACITY);
+        this.gossip = forApplication(user, "gossip", settings.gossip().listenerThreads(), GOSSIP_TASKS);
         for (CallbackKind kind : CallbackKind.values()) {
             int threads = switch (kind) {
                 case SHARDS -> SHARD_THREADS;
                 case PLANNING -> PLANNING_THREADS;
                 case MAPS, LEADERS, FITNESS, LEASES, COMPLETIONS -> CALLBACK_THREADS;
             };
-            callbacks.put(kind, executor(user, kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
+            callbacks.put(kind, forApplication(user, kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
         }
-        this.jobs = executor(
+        this.jobs = forApplication(
                 user,
                 "jobs",
                 settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT).threads(),
                 JOB_TASKS);
-        this.caches = executor(user, "caches", 1, CACHE_TASKS);
-        this.streams = executor(
+        this.caches = forApplication(user, "caches", 1, CACHE_TASKS);
+        this.streams = forApplication(
                 user,
                 "streams",
                 settings.options(StreamConfig.class, StreamConfig.DEFAULT).handlerThreads(),
                 STREAM_TASKS);
-        this.handlers = executor(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
+        this.handlers = forApplication(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
         this.nestedHandlers =
-                executor(user, "beside", MessagingDependencies.MAX_NESTED, MessagingDependencies.MAX_NESTED);
-        this.replies = executor(user, "replies", REPLY_THREADS, REPLY_TASKS);
+                forApplication(user, "beside", MessagingDependencies.MAX_NESTED, MessagingDependencies.MAX_NESTED);
+        this.replies = forApplication(user, "replies", CallbackScheduler.MAX_THREADS, MAX_QUEUED_TASKS);
 
         ThreadFactory internalThreads = new FatalErrorThreadFactory(FatalErrorThreadFactory::daemon, loop::fail);
+        this.internalEvents = executor(internalThreads, "subscribers", 1, EventDispatcher.CAPACITY);
+        this.internalHandlers = executor(internalThreads, "internal", INTERNAL_HANDLER_THREADS, HANDLER_TASKS);
         this.discovery = executor(internalThreads, "discovery", DISCOVERY_THREADS, MAX_QUEUED_TASKS);
         this.diskThread = executor(internalThreads, "disk", 1, MAX_QUEUED_TASKS);
         this.disk = new DiskWatchdog(diskThread, loop);
         this.store = executor(internalThreads, "store", 1, MAX_QUEUED_TASKS);
         this.sharedStore = executor(internalThreads, "database", 1, MAX_QUEUED_TASKS);
-        this.admission = executor(internalThreads, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
+        this.admission = forApplication(internalThreads, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
         this.announcement = executor(internalThreads, "announcement", 1, MAX_QUEUED_TASKS);
         this.problems = executor(internalThreads, "problems", 1, MAX_QUEUED_TASKS);
     }
 
     private ExecutorService executor(ThreadFactory factory, String purpose, int threads, int capacity) {
         return runtime.executor(prefix + purpose, threads, capacity, factory);
+    }
+
+    private ExecutorService forApplication(ThreadFactory factory, String purpose, int threads, int capacity) {
+        ApplicationExecutor executor = new ApplicationExecutor(executor(factory, purpose, threads, capacity), threads);
+        application.add(executor);
+        return executor;
+    }
+
+    /** The calls of application code that are in progress, and may hold up others. */
+    Stream<RunningTask.Call> calls() {
+        return application.stream().flatMap(ApplicationExecutor::calls);
     }
 
     /** The executor of one kind of callback. */
@@ -189,8 +213,9 @@ public final class NodeExecutors {
      * Shuts down all pools but those of events and the stores. Each step takes at most the grace period.
      *
      * @param graceExpired runs before callbacks are interrupted
+     * @param completeRest completes the futures that {@link #replies} has left
      */
-    void shutdown(ShutdownSteps steps, long graceMillis, Runnable graceExpired) {
+    void shutdown(ShutdownSteps steps, long graceMillis, Runnable graceExpired, Runnable completeRest) {
         // Other nodes run the jobs again that do not end in time.
         steps.step(() -> ExecutorShutdown.close(jobs, graceMillis));
         steps.step(() -> ExecutorShutdown.close(caches, graceMillis));
@@ -199,8 +224,10 @@ public final class NodeExecutors {
         steps.step(() -> ExecutorShutdown.close(gossip, graceMillis));
         steps.step(() -> ExecutorShutdown.close(nestedHandlers, graceMillis));
         steps.step(() -> ExecutorShutdown.close(handlers, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(internalHandlers, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(replies, graceMillis));
         // A caller waits for each reply.
-        steps.step(() -> ExecutorShutdown.close(replies, graceMillis).forEach(Runnable::run));
+        steps.step(completeRest);
         steps.step(() -> ExecutorShutdown.close(announcement, graceMillis));
         steps.step(() -> ExecutorShutdown.close(discovery, graceMillis));
         // No peer waits for a policy any more.

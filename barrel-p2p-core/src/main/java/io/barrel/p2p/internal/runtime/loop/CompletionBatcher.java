@@ -1,43 +1,32 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.Callback;
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
 import io.barrel.p2p.internal.io.link.Loop;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Completes futures off the loop, because their dependent stages are application code. The completions caused by one
- * frame are batched, because waking a thread for each costs more than the completion. Every future is completed: later
- * if the executor is saturated or there is no memory for a thread, or on the calling thread after shutdown. The open
- * batch is confined to the loop, and the {@code -replies} threads run the closed ones. Any thread may add to the
- * concurrent queue of rejected batches.
+ * frame are batched, because waking a thread for each costs more than the completion. The open batch is confined to
+ * the loop, and the {@link CallbackScheduler} runs the closed ones on the {@code -replies} threads.
  */
 public final class CompletionBatcher {
 
     /** How many futures one thread completes one after the other. The stages of one can delay only so many others. */
     public static final int BATCH = 64;
 
-    private static final long RETRY_MILLIS = 5;
-
-    private final ExecutorService executor;
+    private final CallbackScheduler scheduler;
     private final Loop loop;
 
-    /** Batches that the executor rejected, to be retried. */
-    private final Queue<Runnable> rejected = new ConcurrentLinkedQueue<>();
-
-    private List<Runnable> pending = new ArrayList<>();
-
-    /** How many futures they complete. */
-    private int futures;
-
+    private List<@Nullable Runnable> pending = new ArrayList<>();
     private int depth;
 
-    /** Completes futures on that executor. Rejected tasks are retried a little later from the loop. */
+    /** Completes futures on that executor, which has {@link CallbackScheduler#MAX_THREADS} threads. */
     public CompletionBatcher(ExecutorService executor, Loop loop) {
-        this.executor = executor;
+        this.scheduler = new CallbackScheduler(executor, loop::schedule);
         this.loop = loop;
     }
 
@@ -53,62 +42,33 @@ public final class CompletionBatcher {
         }
     }
 
-    /** Completes that many futures at the end of the current batch at the latest. On the loop. */
-    void add(Runnable completion, int completed) {
-        if (depth == 0) {
-            execute(completion);
+    /** Runs completions in their order, at the end of the current batch at the latest. Any thread. */
+    void add(List<Runnable> completions) {
+        if (!loop.inLoop()) {
+            scheduler.execute(new ArrayList<>(completions));
             return;
         }
-        pending.add(completion);
-        futures += completed;
-        if (futures >= BATCH) {
+        pending.addAll(completions);
+        if (depth == 0 || pending.size() >= BATCH) {
             flush();
         }
     }
 
+    /** As {@link CallbackScheduler#executeFor}. Any thread. */
+    boolean addFor(@Nullable Callback owner, Runnable completion) {
+        return scheduler.executeFor(owner, completion);
+    }
+
     private void flush() {
-        if (pending.isEmpty()) {
-            return;
-        }
-        List<Runnable> batch = pending;
-        pending = new ArrayList<>();
-        futures = 0;
-        execute(() -> batch.forEach(Runnable::run));
-    }
-
-    /** Passes completions to the executor. Any thread. */
-    void execute(Runnable batch) {
-        try {
-            executor.execute(batch);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            retryLater(batch);
+        if (!pending.isEmpty()) {
+            List<@Nullable Runnable> batch = pending;
+            pending = new ArrayList<>();
+            scheduler.execute(batch);
         }
     }
 
-    private void retryLater(Runnable batch) {
-        rejected.add(batch);
-        if (!executor.isShutdown()) {
-            try {
-                loop.schedule(this::retry, RETRY_MILLIS);
-                return;
-            } catch (RejectedExecutionException e) {
-                // The loop has ended, so this thread may block.
-            }
-        }
-        finish();
-    }
-
-    private void retry() {
-        Runnable batch = rejected.poll();
-        if (batch != null) {
-            execute(batch);
-        }
-    }
-
-    /** Runs rejected completions on this thread. To be called after the loop has ended, when nothing retries them. */
+    /** Runs the completions that are left on this thread. To be called after the executor's shutdown. */
     public void finish() {
-        for (Runnable batch = rejected.poll(); batch != null; batch = rejected.poll()) {
-            batch.run();
-        }
+        scheduler.finish();
     }
 }

@@ -33,11 +33,4 @@ public final class ExecutorShutdown {
             return executor.shutdownNow();
         }
     }
-
-    /** Clears the interrupt that a callback has left on a thread of that executor, unless the executor is shut down. */
-    public static void clearInterruptUnlessShutDown(ExecutorService executor) {
-        if (Thread.interrupted() && executor.isShutdown()) {
-            Thread.currentThread().interrupt();
-        }
-    }
 }

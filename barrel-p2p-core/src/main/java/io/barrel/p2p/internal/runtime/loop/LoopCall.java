@@ -1,7 +1,9 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -22,6 +24,7 @@ public final class LoopCall<T> extends LoopTask {
     private final InFlightLimit limit;
     private final int size;
     private final HandoffFuture<T> future;
+    private final @Nullable Callback owner = Callback.current();
     private @Nullable Delivery handlerContext;
 
     /** The work of a call. */
@@ -177,8 +180,8 @@ public final class LoopCall<T> extends LoopTask {
     private void dispatch(Runnable completion) {
         if (task.isDirect()) {
             completion.run();
-        } else if (!future.tryHandOff(completion)) {
-            complete(completion, 1);
+        } else if (!future.tryHandOff(completion) && !tryCompleteFor(owner, completion)) {
+            complete(List.of(completion));
         }
     }
 

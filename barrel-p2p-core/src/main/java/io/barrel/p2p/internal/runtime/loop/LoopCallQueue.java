@@ -170,13 +170,8 @@ public final class LoopCallQueue {
         task.next = null;
     }
 
-    /** Completes futures on another thread, soon. */
-    void complete(Runnable completion, int futures) {
-        if (loop.inLoop()) {
-            completions.add(completion, futures);
-        } else {
-            completions.execute(completion);
-        }
+    CompletionBatcher completions() {
+        return completions;
     }
 
     /** Fails all open requests, and those that are still to come. On the loop, or after it has ended. */

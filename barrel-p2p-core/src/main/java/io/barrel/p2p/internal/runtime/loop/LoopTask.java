@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.Callback;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +43,13 @@ public abstract class LoopTask implements Runnable {
         return first;
     }
 
-    /**
-     * Completes futures on another thread, soon.
-     *
-     * @param futures how many the completion completes
-     */
-    protected final void complete(Runnable completion, int futures) {
-        queue.complete(completion, futures);
+    /** Runs completions in their order on another thread, soon. */
+    protected final void complete(List<Runnable> completions) {
+        queue.completions().add(completions);
+    }
+
+    /** Runs a completion apart from others if the callback that made the call may wait for it. Returns whether so. */
+    protected final boolean tryCompleteFor(@Nullable Callback owner, Runnable completion) {
+        return queue.completions().addFor(owner, completion);
     }
 }

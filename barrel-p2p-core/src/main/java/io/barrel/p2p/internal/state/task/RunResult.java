@@ -1,7 +1,5 @@
 package io.barrel.p2p.internal.state.task;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * How a run ended.
  *
@@ -45,16 +43,16 @@ public record RunResult(Kind kind, String error) {
         return new RunResult(Kind.FAILED, error);
     }
 
-    /** A failure with those of its causes that its text does not quote already. */
+    /** A printable failure, with those of its causes that its text does not quote already. */
     public static RunResult failed(Throwable failure) {
         StringBuilder error = new StringBuilder(text(failure));
-        Throwable cause = cause(failure);
+        Throwable cause = failure.getCause();
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
             String text = text(cause);
             if (!error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)).contains(text)) {
                 error.append(CAUSED_BY).append(text);
             }
-            cause = cause(cause);
+            cause = cause.getCause();
         }
         return failed(shorten(error.toString(), MAX_ERROR_LENGTH));
     }
@@ -72,24 +70,8 @@ public record RunResult(Kind kind, String error) {
         return error.substring(0, length - end.length()) + "…" + end;
     }
 
-    private static @Nullable Throwable cause(Throwable failure) {
-        try {
-            return failure.getCause();
-        } catch (RuntimeException | LinkageError e) {
-            // The run must get a result, whatever the application's exception does.
-            return null;
-        }
-    }
-
     private static String text(Throwable failure) {
-        try {
-            String text = failure.toString();
-            if (text != null && !text.isEmpty()) {
-                return text;
-            }
-        } catch (RuntimeException | LinkageError e) {
-            // The class of the failure is application code, too.
-        }
-        return failure.getClass().getName();
+        String text = failure.toString();
+        return text.isEmpty() ? failure.getClass().getName() : text;
     }
 }

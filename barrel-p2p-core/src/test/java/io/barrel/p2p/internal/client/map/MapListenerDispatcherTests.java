@@ -44,6 +44,7 @@ class MapListenerDispatcherTests {
 
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final Deque<Runnable> later = new ArrayDeque<>();
+    private final List<Long> pauses = new ArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
     private final List<String> notified = new ArrayList<>();
     private Runnable during = () -> {};
@@ -78,7 +79,30 @@ class MapListenerDispatcherTests {
                 null,
                 new Counting(),
                 executor,
-                later::add);
+                (task, millis) -> {
+                    later.add(task);
+                    pauses.add(millis);
+                });
+    }
+
+    @Test
+    void keyForWhichTheListenerRanOutOfMemoryComesAgainAfterAGrowingPause() {
+        during = () -> {
+            if (notified.get(notified.size() - 1).equals("a") && pauses.size() < 3) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        };
+        listening(tasks::add).notifyOf(List.of(KEYS.get(0), ByteString.copyFromUtf8("b")));
+        tasks.remove().run();
+        assertThat(notified).containsExactly("a", "b");
+
+        while (!later.isEmpty()) {
+            later.remove().run();
+            tasks.remove().run();
+        }
+
+        assertThat(pauses).containsExactly(1_000L, 2_000L, 4_000L);
+        assertThat(notified).containsExactly("a", "b", "a", "a", "a");
     }
 
     @Test

@@ -156,14 +156,14 @@ class ServiceCallTests {
     @Test
     void idempotentCallDoesNotWaitForASuspect() {
         CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), true);
-        call.onSuspected(NodeId.of("b@h"));
+        call.onSuspected(NodeId.of("b@h"), Runnable::run);
         assertThat(messaging.nodes).containsExactly("a");
 
-        call.onSuspected(NodeId.of("a@h"));
+        call.onSuspected(NodeId.of("a@h"), Runnable::run);
         assertThat(messaging.replies.get(0)).isCancelled();
         assertThat(messaging.nodes).containsExactly("a", "b");
 
-        call.onSuspected(NodeId.of("b@h"));
+        call.onSuspected(NodeId.of("b@h"), Runnable::run);
         assertThat(reply).isNotDone();
         messaging.replies.get(1).complete(ByteBuffer.allocate(3));
         assertThat(reply).isCompletedWithValue(ByteBuffer.allocate(3));
@@ -173,7 +173,7 @@ class ServiceCallTests {
     void callThatMustNotBeHandledTwiceWaitsForASuspect() {
         CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), false);
 
-        call.onSuspected(NodeId.of("a@h"));
+        call.onSuspected(NodeId.of("a@h"), Runnable::run);
 
         assertThat(messaging.nodes).containsExactly("a");
         assertThat(reply).isNotDone();

@@ -50,6 +50,7 @@ class ApplicationMessagesTests {
                     new HandlerRegistry(),
                     threads,
                     threads,
+                    threads,
                     new FailureReporter(new Problems(() -> 0))),
             requests,
             this::handle,

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeJoined;
+import io.barrel.p2p.internal.base.concurrent.ApplicationExecutor;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.wire.NodeId;
@@ -22,7 +23,8 @@ class EventDispatcherTests {
     private final List<NodeEvent> seen = new CopyOnWriteArrayList<>();
     private final LongAdder dropped = new LongAdder();
     private final EventDispatcher dispatcher = new EventDispatcher(
-            new QuicRuntime().executor("test-events", 1, EventDispatcher.CAPACITY, null),
+            new QuicRuntime().executor("test-subscribers", 1, 2 * EventDispatcher.CAPACITY, null),
+            new ApplicationExecutor(new QuicRuntime().executor("test-events", 1, EventDispatcher.CAPACITY, null), 1),
             listeners,
             dropped,
             new Problems(() -> 0));

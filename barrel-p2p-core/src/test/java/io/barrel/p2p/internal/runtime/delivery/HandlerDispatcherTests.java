@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.runtime.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationExecutor;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -48,6 +49,7 @@ class HandlerDispatcherTests implements ExchangePorts {
                     MessagingConfig.builder().handlerThreads(1).build(),
                     memory,
                     handlers,
+                    new ApplicationExecutor(thread, 1),
                     thread,
                     thread,
                     new FailureReporter(new Problems(() -> 0))),

@@ -9,16 +9,19 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A serial executor under virtual time, each task in its own event. Awaiting its termination advances the time. */
+/** An executor under virtual time, each task in its own event. Awaiting its termination advances the time. */
 final class MemoryExecutor extends AbstractExecutorService {
 
     private final SimulatedProcess process;
     private final BlockingQueue<Runnable> tasks;
-    private boolean running;
+    private final boolean serial;
+    private int running;
     private boolean blocked;
     private volatile boolean shutDown;
 
-    MemoryExecutor(SimulatedProcess process, int capacity) {
+    /** Unless it is serial, a task also begins while another lets time pass. */
+    MemoryExecutor(SimulatedProcess process, int capacity, boolean serial) {
+        this.serial = serial;
         this.process = process;
         this.tasks = new LinkedBlockingQueue<>(capacity);
     }
@@ -41,11 +44,11 @@ final class MemoryExecutor extends AbstractExecutorService {
     }
 
     private void runNext() {
-        if (running || blocked) {
+        if ((serial && running > 0) || blocked) {
             // The task that runs is letting time pass, or hangs. The next one runs after it.
             return;
         }
-        running = true;
+        running++;
         // All tasks share the test's thread, and an interrupt belongs to the one that lets time pass.
         boolean interrupted = Thread.interrupted();
         try {
@@ -54,7 +57,7 @@ final class MemoryExecutor extends AbstractExecutorService {
                 SimulatedProcess.runGuarded(task);
             }
         } finally {
-            running = false;
+            running--;
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -84,7 +87,7 @@ final class MemoryExecutor extends AbstractExecutorService {
 
     @Override
     public boolean isTerminated() {
-        return shutDown && (process.isDead() || (tasks.isEmpty() && !running));
+        return shutDown && (process.isDead() || (tasks.isEmpty() && running == 0));
     }
 
     @Override

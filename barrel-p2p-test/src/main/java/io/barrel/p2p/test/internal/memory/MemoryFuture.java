@@ -1,6 +1,6 @@
 package io.barrel.p2p.test.internal.memory;
 
-import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
  * A future of a node in memory, or one derived from it. If the thread of the test waits for it, virtual time passes,
  * because otherwise nothing would complete it. Other threads wait until the test advances the time.
  */
-final class MemoryFuture<T> extends CompletableFuture<T> {
+final class MemoryFuture<T> extends NodeFuture<T> {
 
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
@@ -22,16 +22,8 @@ final class MemoryFuture<T> extends CompletableFuture<T> {
     }
 
     /** Creates a future that completes like another one, and cancels that one if it is cancelled itself. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not fail
     static <T> CompletableFuture<T> of(CompletableFuture<T> node, VirtualTime time) {
-        MemoryFuture<T> future = new MemoryFuture<>(time);
-        future.whenComplete((value, failure) -> {
-            if (future.isCancelled()) {
-                node.cancel(true);
-            }
-        });
-        Futures.relay(node, future);
-        return future;
+        return new MemoryFuture<T>(time).follow(node);
     }
 
     @Override
@@ -56,12 +48,16 @@ final class MemoryFuture<T> extends CompletableFuture<T> {
         if (isDone() || !time.isOwnerThread()) {
             return super.get(timeout, unit);
         }
-        time.advanceUntil(this::isDone, Duration.ofMillis(unit.toMillis(timeout)));
+        awaitSimulated(() -> time.advanceUntil(this::isDone, Duration.ofMillis(unit.toMillis(timeout))));
         return super.get(0, unit);
     }
 
     private void advanceUntilDone() {
-        if (!isDone() && time.isOwnerThread() && !time.advanceUntil(this::isDone, MAX_WAIT)) {
+        if (isDone() || !time.isOwnerThread()) {
+            return;
+        }
+        awaitSimulated(() -> time.advanceUntil(this::isDone, MAX_WAIT));
+        if (!isDone()) {
             throw new IllegalStateException("An in-memory node did not complete a future within " + MAX_WAIT.toHours()
                     + " hour of virtual time. It may depend on another thread, or on the"
                     + " listener or handler that waits for it");

@@ -105,7 +105,8 @@ public final class MemoryHost implements TestHost {
 
     @Override
     public ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory) {
-        MemoryExecutor executor = new MemoryExecutor(process, capacity);
+        // A callback may wait for a future that another task of its executor completes.
+        MemoryExecutor executor = new MemoryExecutor(process, capacity, !name.endsWith("-replies"));
         if (name.endsWith("-store") || name.endsWith("-disk")) {
             diskThreads.put(name, executor);
         }

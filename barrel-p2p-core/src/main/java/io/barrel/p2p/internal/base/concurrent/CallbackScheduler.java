@@ -1,0 +1,341 @@
+package io.barrel.p2p.internal.base.concurrent;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes futures, whose dependent stages are callbacks of the application. At most {@link #LIMIT} callbacks run at
+ * once. One that waits for a {@link NodeFuture} does not count meanwhile, and the rest of its batch goes on.
+ *
+ * <p>A callback that has finished waiting, and the completions that one waits for, go first. If they get no turn for a
+ * second, the running callbacks may be blocked on a lock or a connection that a waiting one holds. They then exceed the
+ * limit, until no callback waits any more.
+ *
+ * <p>Any thread may call it. Its lock guards the queues and the counts, and is not held during a callback.
+ */
+public final class CallbackScheduler {
+
+    /** How many callbacks may run at once. */
+    public static final int LIMIT = 4;
+
+    /** How many callbacks may wait without counting against the limit. */
+    public static final int MAX_WAITING = 256;
+
+    /** The threads that it needs at most. Half are for callbacks of calls that a waiting callback has made. */
+    public static final int MAX_THREADS = 2 * (LIMIT + MAX_WAITING);
+
+    private static final long POLL_MILLIS = 5;
+    private static final long CHECK_MILLIS = 1_000;
+
+    private final ExecutorService executor;
+    private final Timer poll;
+    private final Timer check;
+
+    private final Lock lock = new ReentrantLock();
+    private final Condition mayResume = lock.newCondition();
+    private final Deque<CompletionBatch> queued = new ArrayDeque<>();
+
+    /** The completions of calls whose owners wait. */
+    private final Deque<CompletionBatch> awaited = new ArrayDeque<>();
+
+    private final Set<CallbackWorker> workers = new LinkedHashSet<>();
+
+    /** How many of the workers wait, including those that are {@link #resuming}. */
+    private int waiting;
+
+    /** How many callbacks have finished waiting, and wait for their turn. */
+    private int resuming;
+
+    /** Whether a waiting callback has got its turn or its completion since the last check, or needed neither then. */
+    private boolean progress = true;
+
+    private boolean stalled;
+    private volatile boolean yielding;
+
+    /**
+     * A scheduler without completions.
+     *
+     * @param executor runs {@link #MAX_THREADS} tasks at once
+     * @param timer runs a task that does not block after so many milliseconds; rejects it after the node's stop
+     */
+    public CallbackScheduler(ExecutorService executor, ObjLongConsumer<Runnable> timer) {
+        this.executor = executor;
+        this.poll = new Timer(timer, POLL_MILLIS, this::poll);
+        this.check = new Timer(timer, CHECK_MILLIS, this::check);
+    }
+
+    /** Runs completions in their order, and takes the list over. After the shutdown, this thread runs them. */
+    public void execute(List<@Nullable Runnable> completions) {
+        execute(new CompletionBatch(completions, null));
+    }
+
+    /** Runs the completion of a call that a callback has made. False if that has returned, and so cannot wait for it. */
+    public boolean executeFor(@Nullable Callback owner, Runnable completion) {
+        Callback running = owner == null ? null : owner.running();
+        if (running == null || running.worker.scheduler != this) {
+            return false;
+        }
+        execute(new CompletionBatch(new ArrayList<>(List.of(completion)), running));
+        return true;
+    }
+
+    private void execute(CompletionBatch batch) {
+        if (!executor.isShutdown()) {
+            enqueue(batch);
+        }
+        if (executor.isShutdown()) {
+            runHere(batch);
+        }
+    }
+
+    private void enqueue(CompletionBatch batch) {
+        Callback owner = batch.owner;
+        locked(() -> {
+            if (owner != null && owner.waiting) {
+                awaited.add(batch);
+                return;
+            }
+            queued.add(batch);
+            if (owner != null) {
+                owner.completions.removeIf(earlier -> !earlier.hasNext());
+                owner.completions.add(batch);
+            }
+        });
+    }
+
+    /** Runs the completions that are left on this thread. To be called after the executor's shutdown. */
+    public void finish() {
+        List<CompletionBatch> left = new ArrayList<>();
+        lock.lock();
+        try {
+            left.addAll(awaited);
+            workers.forEach(worker -> left.add(worker.batch));
+            left.addAll(queued);
+            awaited.clear();
+            queued.clear();
+        } finally {
+            lock.unlock();
+        }
+        left.forEach(CallbackScheduler::runHere);
+    }
+
+    private static void runHere(CompletionBatch batch) {
+        for (Runnable completion = batch.next(); completion != null; completion = batch.next()) {
+            completion.run();
+        }
+    }
+
+    /** Changes the state under the lock, and then starts the workers that may run. */
+    private void locked(Runnable change) {
+        List<CallbackWorker> added = List.of();
+        lock.lock();
+        try {
+            change.run();
+            for (CompletionBatch next = take(); next != null; next = take()) {
+                CallbackWorker worker = new CallbackWorker(this, next);
+                added = added.isEmpty() ? new ArrayList<>(1) : added;
+                added.add(worker);
+                workers.add(worker);
+            }
+            yielding = isAnyHeldUp() || running() > LIMIT;
+            if (!workers.isEmpty()) {
+                check.start();
+            }
+        } finally {
+            lock.unlock();
+        }
+        added.forEach(this::start);
+    }
+
+    /** The batch with which another worker may run; null if there is none. */
+    private @Nullable CompletionBatch take() {
+        boolean mayContinue = running() < LIMIT || stalled;
+        if (resuming > 0) {
+            if (mayContinue) {
+                mayResume.signal();
+            }
+            return null;
+        }
+        if (mayContinue && !awaited.isEmpty() && workers.size() < MAX_THREADS) {
+            progress = true;
+            return awaited.poll();
+        }
+        return running() + Math.max(0, waiting - MAX_WAITING) < LIMIT ? queued.poll() : null;
+    }
+
+    private int running() {
+        return workers.size() - waiting;
+    }
+
+    private boolean isAnyHeldUp() {
+        return resuming > 0 || !awaited.isEmpty();
+    }
+
+    private void start(CallbackWorker worker) {
+        try {
+            executor.execute(worker);
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            // The node stops, or there is no memory for a thread. The poll or the stop runs the batch.
+            lock.lock();
+            try {
+                workers.remove(worker);
+                (worker.batch.owner == null ? queued : awaited).addFirst(worker.batch);
+            } finally {
+                lock.unlock();
+            }
+            pollSoon();
+        }
+    }
+
+    /** Whether a worker must ask for its turn again after a callback. */
+    boolean mustYield() {
+        return yielding;
+    }
+
+    /** Returns whether the worker has got another batch. If not, it ends. */
+    boolean onBatchEnded(CallbackWorker worker, boolean mayGoOn) {
+        AtomicBoolean goesOn = new AtomicBoolean();
+        locked(() -> {
+            workers.remove(worker);
+            requeue(worker.batch);
+            CompletionBatch next = mayGoOn ? take() : null;
+            if (next != null) {
+                worker.batch = next;
+                workers.add(worker);
+                goesOn.setPlain(true);
+            }
+        });
+        return goesOn.getPlain();
+    }
+
+    private void requeue(CompletionBatch batch) {
+        if (batch.hasNext() && queued.peek() != batch) {
+            queued.addFirst(batch);
+        }
+    }
+
+    /** False if it waits already. */
+    boolean beginWait(Callback callback) {
+        AtomicBoolean begun = new AtomicBoolean();
+        locked(() -> begun.setPlain(markWaiting(callback)));
+        return begun.getPlain();
+    }
+
+    private boolean markWaiting(Callback callback) {
+        if (callback.waiting) {
+            return false;
+        }
+        callback.waiting = true;
+        waiting++;
+        callback.completions.stream().filter(CompletionBatch::hasNext).forEach(awaited::add);
+        callback.completions.clear();
+        requeue(callback.worker.batch);
+        return true;
+    }
+
+    /** The callback counts against the limit again. If it may block, it first waits for its turn. */
+    void endWait(Callback callback, boolean mayBlock) {
+        locked(() -> {
+            if (callback.waiting) {
+                if (mayBlock) {
+                    awaitTurn();
+                }
+                callback.waiting = false;
+                stalled &= --waiting > 0;
+            }
+        });
+    }
+
+    /** An interrupt ends the wait, and stays set. */
+    private void awaitTurn() {
+        resuming++;
+        try {
+            while (running() >= LIMIT && !stalled && !executor.isShutdown()) {
+                yielding = true;
+                boolean unusedSignalled = mayResume.await(CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            resuming--;
+            progress = true;
+        }
+    }
+
+    void pollSoon() {
+        poll.start();
+    }
+
+    /** Finds the callbacks that wait in {@code allOf} or the like, of which no {@link NodeFuture} learns. */
+    private void poll() {
+        locked(() -> {
+            for (CallbackWorker worker : workers) {
+                Callback callback = worker.callback;
+                if (callback == null || !callback.converted || callback.waiting) {
+                    continue;
+                }
+                if (worker.isWaitingForFuture() && callback.converted && !callback.returned) {
+                    markWaiting(callback);
+                } else {
+                    pollSoon();
+                }
+            }
+        });
+    }
+
+    /** Lets another worker join a batch that takes long, and detects a stall. */
+    private void check() {
+        locked(() -> {
+            for (CallbackWorker worker : workers) {
+                if (worker.checkedBatch == worker.batch && worker.batch.hasNext() && !queued.contains(worker.batch)) {
+                    requeue(worker.batch);
+                }
+                worker.checkedBatch = worker.batch;
+            }
+            stalled |= isAnyHeldUp() && !progress && waiting > 0;
+            progress = !isAnyHeldUp();
+        });
+    }
+
+    /** Whether completions wait for a turn that this worker takes up. */
+    boolean isHoldingUpOthers(CallbackWorker worker) {
+        lock.lock();
+        try {
+            Callback callback = worker.callback;
+            boolean counts = callback == null || !callback.waiting || waiting > MAX_WAITING;
+            return counts && (isAnyHeldUp() || queued.stream().anyMatch(CompletionBatch::hasNext));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A task that is scheduled at most once at a time. */
+    private record Timer(ObjLongConsumer<Runnable> timer, long millis, Runnable task, AtomicBoolean scheduled) {
+
+        Timer(ObjLongConsumer<Runnable> timer, long millis, Runnable task) {
+            this(timer, millis, task, new AtomicBoolean());
+        }
+
+        void start() {
+            if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+                Tasks.executeOrDrop(later -> timer.accept(later, millis), () -> {
+                    scheduled.set(false);
+                    task.run();
+                });
+            }
+        }
+    }
+}

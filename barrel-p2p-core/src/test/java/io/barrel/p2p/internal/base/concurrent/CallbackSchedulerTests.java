@@ -1,0 +1,184 @@
+package io.barrel.p2p.internal.base.concurrent;
+
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Callbacks that wait or block, on real threads. The scheduler's timers run twenty times as fast. */
+class CallbackSchedulerTests {
+
+    private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
+    private final ApplicationExecutor threads =
+            new ApplicationExecutor(Executors.newCachedThreadPool(), CallbackScheduler.MAX_THREADS);
+    private final AtomicInteger begun = new AtomicInteger();
+    private final AtomicInteger ended = new AtomicInteger();
+    private final Semaphore gate = new Semaphore(0);
+    private volatile boolean checking = true;
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not fail
+    private final CallbackScheduler scheduler = new CallbackScheduler(threads, (task, millis) -> {
+        if (checking || millis < 1_000) {
+            loop.schedule(task, millis / 20, TimeUnit.MILLISECONDS);
+        }
+    });
+
+    @AfterEach
+    void stop() {
+        gate.release(10_000);
+        loop.shutdownNow();
+        threads.shutdownNow();
+    }
+
+    @Test
+    void callbacksOfOneBatchWaitTogetherUpToTheLimit() {
+        NodeFuture<String> reply = new NodeFuture<>();
+
+        run(1, 300, () -> reply.thenApply(String::length).join());
+
+        awaitCount(begun, CallbackScheduler.MAX_WAITING + CallbackScheduler.LIMIT);
+        assertThat(threads.calls().filter(call -> call.backlog() == CallSite.Backlog.CALLS))
+                .isNotEmpty();
+        reply.complete("yes");
+        awaitCount(ended, 300);
+    }
+
+    @Test
+    void callbacksBeyondTheLimitStillGetTheResultsOfTheirOwnCalls() {
+        run(20, 50, () -> call().thenCompose(first -> call()).join());
+
+        awaitCount(ended, 1_000);
+    }
+
+    @Test
+    void callbacksMayWaitInAllOf() {
+        run(
+                20,
+                50,
+                () -> CompletableFuture.allOf(call().toCompletableFuture(), call().toCompletableFuture())
+                        .join());
+
+        awaitCount(ended, 1_000);
+    }
+
+    @Test
+    void callbacksThatWaitForAnotherFutureKeepTheLimit() {
+        CompletableFuture<String> other = new CompletableFuture<>();
+
+        run(10, 2, () -> {
+            CompletableFuture<String> unusedSent = call();
+            other.join();
+        });
+
+        awaitCount(begun, CallbackScheduler.LIMIT);
+        await().during(200, TimeUnit.MILLISECONDS).until(() -> begun.get() == CallbackScheduler.LIMIT);
+        other.complete("yes");
+        awaitCount(ended, 20);
+    }
+
+    @Test
+    void callbacksCountAgainWhenTheyHaveWaited() {
+        checking = false;
+        NodeFuture<String> reply = new NodeFuture<>();
+        AtomicInteger blocking = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        run(1, 50, () -> {
+            reply.join();
+            most.accumulateAndGet(blocking.incrementAndGet(), Math::max);
+            gate.acquireUninterruptibly();
+            blocking.decrementAndGet();
+        });
+        awaitCount(begun, 50);
+        await().atMost(AWAIT_TIMEOUT).until(() -> reply.getNumberOfDependents() == 50);
+
+        reply.complete("yes");
+        awaitCount(blocking, CallbackScheduler.LIMIT);
+        gate.release(50);
+
+        awaitCount(ended, 50);
+        assertThat(most).hasValue(CallbackScheduler.LIMIT);
+    }
+
+    @Test
+    void callbackThatWaitsWithALockGoesOnWhileOthersAreBlockedOnThatLock() {
+        Semaphore lock = new Semaphore(1);
+
+        run(10, 10, () -> {
+            lock.acquireUninterruptibly();
+            call().join();
+            lock.release();
+        });
+
+        awaitCount(ended, 100);
+    }
+
+    @Test
+    void restOfABatchGoesOnBehindACallbackThatHangs() {
+        CountDownLatch first = new CountDownLatch(1);
+
+        run(1, 10, () -> {
+            if (first.getCount() == 1) {
+                first.countDown();
+                gate.acquireUninterruptibly();
+            }
+        });
+
+        awaitCount(ended, 9);
+    }
+
+    @Test
+    void interruptFlagEndsWithItsCallback() {
+        AtomicInteger interrupted = new AtomicInteger();
+
+        run(1, 10, () -> {
+            interrupted.addAndGet(Thread.currentThread().isInterrupted() ? 1 : 0);
+            Thread.currentThread().interrupt();
+        });
+
+        awaitCount(ended, 10);
+        assertThat(interrupted).hasValue(0);
+    }
+
+    private void run(int batches, int size, Runnable callback) {
+        for (int batch = 0; batch < batches; batch++) {
+            List<@Nullable Runnable> completions = new ArrayList<>();
+            for (int i = 0; i < size; i++) {
+                completions.add(() -> {
+                    begun.incrementAndGet();
+                    callback.run();
+                    ended.incrementAndGet();
+                });
+            }
+            scheduler.execute(completions);
+        }
+    }
+
+    /** A call of the node, which the loop answers. */
+    private CompletableFuture<String> call() {
+        NodeFuture<String> result = new NodeFuture<>();
+        Callback owner = Callback.current();
+        Runnable completion = () -> result.complete("done");
+        loop.execute(() -> {
+            if (!scheduler.executeFor(owner, completion)) {
+                scheduler.execute(new ArrayList<>(List.of(completion)));
+            }
+        });
+        return result;
+    }
+
+    private static void awaitCount(AtomicInteger count, int expected) {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(count).hasValue(expected));
+    }
+}
