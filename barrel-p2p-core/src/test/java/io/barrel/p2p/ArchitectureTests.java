@@ -65,7 +65,8 @@ class ArchitectureTests {
     /** The packages below {@code internal}, from the lowest layer to the highest. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("base", "base.proto"),
-            List.of("base.text", "base.concurrent"),
+            List.of("base.concurrent"),
+            List.of("base.text"),
             List.of("base.problem"),
             List.of("base.error"),
             List.of("base.framing"),

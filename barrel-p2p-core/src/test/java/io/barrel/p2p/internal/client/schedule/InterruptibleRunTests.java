@@ -23,14 +23,14 @@ class InterruptibleRunTests {
     }
 
     @Test
-    void runEndsThoughItsFailureCannotBeLogged() {
+    void failureThatCannotBePrintedIsReportedByItsClass() {
         RunResult result = work.run(
                 () -> {
                     throw new UnprintableException();
                 },
                 (failed, failure) -> assertThat(failure.getMessage()).isNotNull());
         assertThat(result.kind()).isEqualTo(RunResult.Kind.FAILED);
-        assertThat(result.error()).endsWith("UnprintableException");
+        assertThat(result.error()).endsWith("UnprintableException (its message cannot be read)");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeJoined;
 import io.barrel.p2p.internal.base.concurrent.ApplicationExecutor;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
@@ -74,7 +75,25 @@ class EventDispatcherTests {
             dispatcher.publish(event(1));
         }
 
-        assertThat(dropped.sum()).isEqualTo(7);
+        await().untilAsserted(() -> assertThat(dropped.sum()).isEqualTo(7));
+        stuck.countDown();
+    }
+
+    @Test
+    void internalSubscriberGetsAnEventFirstAndDoesNotWaitForListeners() {
+        CountDownLatch stuck = new CountDownLatch(1);
+        List<Boolean> seenBefore = new CopyOnWriteArrayList<>();
+        listeners.add(event -> {
+            seenBefore.add(seen.contains(event));
+            awaitLatch(stuck);
+        });
+        listeners.add((InternalSubscriber<NodeEvent>) seen::add);
+
+        dispatcher.publish(event(1));
+        dispatcher.publish(event(2));
+
+        await().until(() -> seen.size() == 2 && !seenBefore.isEmpty());
+        assertThat(seenBefore).containsExactly(true);
         stuck.countDown();
     }
 
