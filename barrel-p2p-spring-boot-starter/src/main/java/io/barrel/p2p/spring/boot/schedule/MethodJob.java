@@ -7,11 +7,14 @@ import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
+import io.barrel.p2p.spring.boot.internal.method.RetryableMethods;
+import io.barrel.p2p.spring.boot.internal.support.IgnoredConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
+import org.springframework.util.ClassUtils;
 
 /**
  * The job of a {@link P2pScheduled} or {@link ReminderListener} method. Needs no spring-tx or spring-jdbc.
@@ -41,6 +44,7 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
         RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
         Job once = new ExactlyOnceJob(job, records, admission, RunTransaction.of(method, records.dataSource()));
         limit.accept(admission);
+        warnOfRetryable(method);
         return new MethodJob(method, once, admission::publishAdded);
     }
 
@@ -61,6 +65,18 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
                     "Set " + property + "=true, or remove exactlyOnce.");
         }
         return records;
+    }
+
+    private static void warnOfRetryable(AnnotatedMethod method) {
+        if (RetryableMethods.isRetryable(method.targetClass(), method.method())) {
+            IgnoredConfiguration.report(
+                    method.beanFactory(),
+                    ClassUtils.getQualifiedMethodName(method.method(), method.targetClass()),
+                    method.name() + " has exactlyOnce and @Retryable, whose tries share one transaction, so the"
+                            + " writes of a failed try can be committed too.",
+                    "Remove @Retryable, and set the attempts and backoff of the job or reminder: each attempt has its"
+                            + " own transaction.");
+        }
     }
 
     private static void call(BeanMethod<Occurrence> method, Occurrence occurrence) throws Exception {

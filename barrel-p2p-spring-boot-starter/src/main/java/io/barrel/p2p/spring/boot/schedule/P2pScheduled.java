@@ -84,7 +84,8 @@ public @interface P2pScheduled {
      *
      * <p>Needs {@code barrel.p2p.jdbc.enabled=true}. Cannot be combined with {@link #fixedDelay}, whose times differ
      * between the sides of a network partition. A {@code @Transactional} method joins the transaction, which gets its
-     * isolation level and timeout.
+     * isolation level and timeout. The tries of {@code @Retryable} would all share it, so that annotation draws a
+     * warning: use {@link #attempts} and {@link #backoff} instead.
      */
     boolean exactlyOnce() default false;
 

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
@@ -10,6 +11,8 @@ import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,14 +28,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
 /** The start of an application with exactlyOnce, and what stops it. */
+@ExtendWith(OutputCaptureExtension.class)
 class ExactlyOnceStartTests {
 
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
@@ -130,6 +139,62 @@ class ExactlyOnceStartTests {
                 "does not use the transaction manager");
         withArchive(withManager(application(Plain.class), "orders"), true)
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Retried extends Plain {
+        @Override
+        @Retryable
+        void remind() {}
+    }
+
+    @Retryable
+    static class RetriedByClass extends Plain {}
+
+    static class RetriedBySpringRetry extends Plain {
+        @Override
+        @org.springframework.retry.annotation.Retryable
+        void remind() {}
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @org.springframework.retry.annotation.Retryable
+    @interface Persistent {}
+
+    interface Reminding {
+        @Persistent
+        void remind();
+    }
+
+    @Lazy
+    static class RetriedJob implements Reminding {
+        @Override
+        @P2pScheduled(name = "j", fixedRate = "1h", exactlyOnce = true)
+        public void remind() {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Retried.class, RetriedByClass.class, RetriedBySpringRetry.class, RetriedJob.class})
+    void retryableDrawsAWarning(Class<?> bean, CapturedOutput output) {
+        withManager(application(bean), "orders")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("@Retryable")))
+                .singleElement(STRING)
+                .contains("WARN", ".remind of bean 'work' has exactlyOnce", "attempts and backoff");
+    }
+
+    static class RetriedElsewhere extends Plain {
+        @Retryable
+        @ReminderListener("u")
+        void other() {}
+    }
+
+    @Test
+    void retryableOnAnotherMethodDrawsNoWarning(CapturedOutput output) {
+        withManager(application(RetriedElsewhere.class), "orders")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).doesNotContain("@Retryable");
     }
 
     static class Several {
