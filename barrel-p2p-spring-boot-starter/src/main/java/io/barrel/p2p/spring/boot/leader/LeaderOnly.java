@@ -17,6 +17,10 @@ import org.springframework.core.annotation.AliasFor;
  * {@code @Async} methods, and those from other beans. Self-invocation is not. With {@code @Transactional}, no
  * transaction begins on a node that is not the leader.
  *
+ * <p>With {@code @Retryable} or {@code @ConcurrencyLimit}, the leadership is checked again before each try and after
+ * the wait for a turn. If it has ended, the call returns as on other nodes, and the failure of an earlier try is
+ * logged.
+ *
  * <p>The node may lose the leadership while the method runs. Check {@link CurrentLeadership#get} between the steps of
  * long work, or have the thread {@linkplain #interrupt interrupted}. If the node stops while the method runs, the
  * method may finish first, within {@code barrel.p2p.claim.stop-timeout}.

@@ -91,7 +91,7 @@ final class LeaderOnlyExecutor implements Drainable {
      */
     @Nullable
     Object call(LeaderOnlyMethod method, MethodInvocation invocation) throws Throwable {
-        Leadership leadership = leadership(method);
+        Leadership leadership = LeaderOnlyCall.skipsRetry(invocation) ? null : leadership(method);
         if (leadership == null) {
             return method.skippedResult();
         }
@@ -100,7 +100,7 @@ final class LeaderOnlyExecutor implements Drainable {
         try {
             boolean begins = finished == null || CurrentLeadership.isOf(method.election());
             return begins && leadership.isHeld()
-                    ? CurrentLeadership.proceed(leadership, invocation)
+                    ? new LeaderOnlyCall(method, leadership).proceed(invocation)
                     : method.skippedResult();
         } finally {
             if (call.end()) {

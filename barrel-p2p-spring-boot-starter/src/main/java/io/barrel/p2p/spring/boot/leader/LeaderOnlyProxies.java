@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -67,10 +68,19 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         Class<?> type = AopUtils.getTargetClass(bean);
-        if (isEligible(type)) {
+        boolean eligible = isEligible(type);
+        if (eligible) {
             check(beanName, type);
         }
-        return super.postProcessAfterInitialization(bean, beanName);
+        Object processed = super.postProcessAfterInitialization(bean, beanName);
+        if (eligible && processed instanceof Advised proxy && beginsWithCheck(proxy)) {
+            LeaderOnlyRechecks.addTo(proxy);
+        }
+        return processed;
+    }
+
+    private boolean beginsWithCheck(Advised proxy) {
+        return proxy.getAdvisorCount() > 0 && proxy.getAdvisors()[0].equals(advisor);
     }
 
     @Override
