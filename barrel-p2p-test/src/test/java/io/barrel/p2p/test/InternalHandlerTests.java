@@ -21,6 +21,7 @@ class InternalHandlerTests {
         int threads = MessagingConfig.DEFAULT.handlerThreads();
         Semaphore hanging = new Semaphore(0);
         try (QuicCluster cluster = TestCluster.quic(2)) {
+            cluster.awaitConnected();
             BarrelP2p caller = cluster.node(0).p2p();
             TestNode busy = cluster.node(1);
             MessageHandler handler = MessageHandler.consuming(message -> hanging.acquireUninterruptibly());

@@ -63,6 +63,7 @@ class WaitingCallbackTests {
 
     /** The replies are held back until all callbacks are chained, so that none runs on this thread. */
     private static CompletableFuture<Void> afterReplies(TestCluster cluster, int count, IntConsumer callback) {
+        cluster.awaitConnected();
         CompletableFuture<Void> chained = new CompletableFuture<>();
         MessageHandler echo = message -> chained.thenApply(done -> ByteBuffer.allocate(0));
         cluster.node(1).p2p().messaging().handle("echo", echo);

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.base.concurrent;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ public final class Callback {
     private final @Nullable Callback parent;
 
     /** The completions of its calls that were queued while it did not wait. */
-    final List<CompletionBatch> completions = new ArrayList<>(0);
+    final Queue<CompletionBatch> completions = new ArrayDeque<>(0);
 
     boolean waiting;
 
@@ -27,7 +27,7 @@ public final class Callback {
 
     Callback(CallbackWorker worker, @Nullable Callback parent) {
         this.worker = worker;
-        this.parent = parent == null ? null : parent.running();
+        this.parent = running(parent);
     }
 
     /** The callback that this thread is in; null if there is none. */
@@ -35,10 +35,9 @@ public final class Callback {
         return CallbackWorker.currentCallback();
     }
 
-    /** This callback, or else its nearest ancestor, that has not returned; null if there is none. Any thread. */
-    @Nullable
-    Callback running() {
-        return !returned ? this : parent == null ? null : parent.running();
+    /** The owner of a call, or else its nearest ancestor, that has not returned; null if there is none. Any thread. */
+    public static @Nullable Callback running(@Nullable Callback owner) {
+        return owner == null || !owner.returned ? owner : running(owner.parent);
     }
 
     void onConverted() {

@@ -77,22 +77,14 @@ public final class CallbackScheduler {
         this.check = new Timer(timer, CHECK_MILLIS, this::check);
     }
 
-    /** Runs completions in their order, and takes the list over. After the shutdown, this thread runs them. */
-    public void execute(List<@Nullable Runnable> completions) {
-        execute(new CompletionBatch(completions, null));
-    }
-
-    /** Runs the completion of a call that a callback has made. False if that has returned, and so cannot wait for it. */
-    public boolean executeFor(@Nullable Callback owner, Runnable completion) {
-        Callback running = owner == null ? null : owner.running();
-        if (running == null || running.worker.scheduler != this) {
-            return false;
-        }
-        execute(new CompletionBatch(new ArrayList<>(List.of(completion)), running));
-        return true;
-    }
-
-    private void execute(CompletionBatch batch) {
+    /**
+     * Runs completions in their order, and takes the list over. After the shutdown, this thread runs them.
+     *
+     * @param owner the {@linkplain Callback#running running} callback that has made their calls; null if there is none
+     */
+    public void execute(List<@Nullable Runnable> completions, @Nullable Callback owner) {
+        CompletionBatch batch =
+                new CompletionBatch(completions, owner != null && owner.worker.scheduler == this ? owner : null);
         if (!executor.isShutdown()) {
             enqueue(batch);
         }
@@ -110,8 +102,10 @@ public final class CallbackScheduler {
             }
             queued.add(batch);
             if (owner != null) {
-                owner.completions.removeIf(earlier -> !earlier.hasNext());
                 owner.completions.add(batch);
+                while (!owner.completions.element().hasNext()) {
+                    owner.completions.remove();
+                }
             }
         });
     }

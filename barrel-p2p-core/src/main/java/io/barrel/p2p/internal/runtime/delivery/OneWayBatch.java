@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
+import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.framing.PooledBuffer;
 import io.barrel.p2p.internal.protocol.rpc.Batch;
 import io.barrel.p2p.internal.protocol.rpc.BatchWriter;
@@ -171,37 +172,39 @@ final class OneWayBatch extends LoopTask {
         markDone();
     }
 
+    /** Completes the next messages that the same callback, or none, may wait for. */
     private void completeChunk(OneWayMessage from, Consumer<OneWayMessage> completion) {
-        int chunkSize = Math.min(count, CompletionBatcher.BATCH);
-        OneWayMessage[] chunk = new OneWayMessage[chunkSize];
+        Callback owner = from.owner();
+        Chunk chunk = new Chunk();
+        List<Runnable> completions = new ArrayList<>(Math.min(count, CompletionBatcher.BATCH) + 1);
+        // First, so that the senders of these messages may send the next ones at once.
+        completions.add(chunk);
         OneWayMessage next = from;
-        int size = 0;
-        for (int i = 0; i < chunkSize; i++) {
-            chunk[i] = Objects.requireNonNull(next);
-            chunk[i].setCompletion(completion);
-            size += next.size;
+        do {
+            next.setCompletion(completion);
+            completions.add(next);
+            chunk.messages++;
+            chunk.size += next.size;
             next = next.next();
-        }
-        int released = size;
-        // Released first, so that the senders of these messages may send the next ones at once.
-        Runnable release = () -> limit.release(chunkSize, released);
-        Runnable alone = () -> {
-            release.run();
-            from.run();
-        };
-        if (count > 1 || !(from.tryHandOff(alone) || tryCompleteFor(from.owner(), alone))) {
-            List<Runnable> completions = new ArrayList<>(chunkSize + 1);
-            completions.add(release);
-            for (OneWayMessage cast : chunk) {
-                if (!tryCompleteFor(cast.owner(), cast)) {
-                    completions.add(cast);
-                }
-            }
-            complete(completions);
+        } while (next != null && chunk.messages < CompletionBatcher.BATCH && next.owner() == owner);
+        if (count > 1 || !from.tryHandOff(() -> completions.forEach(Runnable::run))) {
+            complete(completions, owner);
         }
         // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
         first = next;
-        count -= chunkSize;
+        count -= chunk.messages;
+    }
+
+    /** Releases the permits of messages that are completed together. */
+    private final class Chunk implements Runnable {
+
+        private int messages;
+        private int size;
+
+        @Override
+        public void run() {
+            limit.release(messages, size);
+        }
     }
 
     /** The batch as one call of the messaging protocol. */

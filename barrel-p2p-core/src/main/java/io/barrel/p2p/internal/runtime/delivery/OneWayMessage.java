@@ -69,9 +69,10 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> implements Runnable 
         return next;
     }
 
+    /** The callback that may wait for it; null if there is none. */
     @Nullable
     Callback owner() {
-        return owner;
+        return Callback.running(owner);
     }
 
     void setCompletion(Consumer<OneWayMessage> newCompletion) {

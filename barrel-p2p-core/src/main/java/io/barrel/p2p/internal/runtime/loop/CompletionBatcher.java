@@ -22,6 +22,7 @@ public final class CompletionBatcher {
     private final Loop loop;
 
     private List<@Nullable Runnable> pending = new ArrayList<>();
+    private @Nullable Callback pendingOwner;
     private int depth;
 
     /** Completes futures on that executor, which has {@link CallbackScheduler#MAX_THREADS} threads. */
@@ -42,28 +43,33 @@ public final class CompletionBatcher {
         }
     }
 
-    /** Runs completions in their order, at the end of the current batch at the latest. Any thread. */
-    void add(List<Runnable> completions) {
+    /**
+     * Runs completions in their order, at the end of the current batch at the latest. Any thread.
+     *
+     * @param owner the callback that has made their calls. While it may wait for them, they share no batch with others.
+     */
+    void add(List<Runnable> completions, @Nullable Callback owner) {
+        Callback running = Callback.running(owner);
         if (!loop.inLoop()) {
-            scheduler.execute(new ArrayList<>(completions));
+            scheduler.execute(new ArrayList<>(completions), running);
             return;
         }
+        if (running != pendingOwner) {
+            flush();
+        }
+        pendingOwner = running;
         pending.addAll(completions);
         if (depth == 0 || pending.size() >= BATCH) {
             flush();
         }
     }
 
-    /** As {@link CallbackScheduler#executeFor}. Any thread. */
-    boolean addFor(@Nullable Callback owner, Runnable completion) {
-        return scheduler.executeFor(owner, completion);
-    }
-
     private void flush() {
         if (!pending.isEmpty()) {
             List<@Nullable Runnable> batch = pending;
             pending = new ArrayList<>();
-            scheduler.execute(batch);
+            scheduler.execute(batch, pendingOwner);
+            pendingOwner = null;
         }
     }
 

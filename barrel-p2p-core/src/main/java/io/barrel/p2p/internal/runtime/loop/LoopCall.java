@@ -24,7 +24,10 @@ public final class LoopCall<T> extends LoopTask {
     private final InFlightLimit limit;
     private final int size;
     private final HandoffFuture<T> future;
+
+    /** The callback that has made this call; null if none has. */
     private final @Nullable Callback owner = Callback.current();
+
     private @Nullable Delivery handlerContext;
 
     /** The work of a call. */
@@ -180,8 +183,8 @@ public final class LoopCall<T> extends LoopTask {
     private void dispatch(Runnable completion) {
         if (task.isDirect()) {
             completion.run();
-        } else if (!future.tryHandOff(completion) && !tryCompleteFor(owner, completion)) {
-            complete(List.of(completion));
+        } else if (!future.tryHandOff(completion)) {
+            complete(List.of(completion), owner);
         }
     }
 

@@ -43,13 +43,8 @@ public abstract class LoopTask implements Runnable {
         return first;
     }
 
-    /** Runs completions in their order on another thread, soon. */
-    protected final void complete(List<Runnable> completions) {
-        queue.completions().add(completions);
-    }
-
-    /** Runs a completion apart from others if the callback that made the call may wait for it. Returns whether so. */
-    protected final boolean tryCompleteFor(@Nullable Callback owner, Runnable completion) {
-        return queue.completions().addFor(owner, completion);
+    /** Runs completions in their order on another thread, soon. The owner is the callback that made their calls. */
+    protected final void complete(List<Runnable> completions, @Nullable Callback owner) {
+        queue.complete(completions, owner);
     }
 }

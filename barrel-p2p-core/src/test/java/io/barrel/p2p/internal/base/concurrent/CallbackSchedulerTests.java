@@ -161,7 +161,7 @@ class CallbackSchedulerTests {
                     ended.incrementAndGet();
                 });
             }
-            scheduler.execute(completions);
+            scheduler.execute(completions, null);
         }
     }
 
@@ -170,11 +170,7 @@ class CallbackSchedulerTests {
         NodeFuture<String> result = new NodeFuture<>();
         Callback owner = Callback.current();
         Runnable completion = () -> result.complete("done");
-        loop.execute(() -> {
-            if (!scheduler.executeFor(owner, completion)) {
-                scheduler.execute(new ArrayList<>(List.of(completion)));
-            }
-        });
+        loop.execute(() -> scheduler.execute(new ArrayList<>(List.of(completion)), Callback.running(owner)));
         return result;
     }
 

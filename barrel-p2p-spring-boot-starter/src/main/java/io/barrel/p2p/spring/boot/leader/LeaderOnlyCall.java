@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.leader.Leadership;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInvocation;
@@ -79,7 +80,9 @@ final class LeaderOnlyCall {
             if (!waiting || !method.interrupt() || !skipIfEnded()) {
                 throw failure;
             }
-            logger.atDebug().setCause(failure).log("The wait of a call of {} was interrupted", method.name());
+            logger.atDebug()
+                    .setCause(Throwables.printable(failure))
+                    .log("The wait of a call of {} was interrupted", method.name());
         }
         throw new SkippedException(method);
     }
@@ -115,7 +118,7 @@ final class LeaderOnlyCall {
 
     private void logNotRetried(Throwable failure) {
         logger.atWarn()
-                .setCause(failure)
+                .setCause(Throwables.printable(failure))
                 .addKeyValue("election", method.election())
                 .log(
                         "A call of the @LeaderOnly method {} has failed, and is not retried, because its leadership of"
