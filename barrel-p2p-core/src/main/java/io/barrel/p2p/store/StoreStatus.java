@@ -1,6 +1,7 @@
 package io.barrel.p2p.store;
 
 import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.problem.Measurements;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -27,6 +28,7 @@ public final class StoreStatus {
 
     private final Map<Reason, LongAdder> failures = new EnumMap<>(Reason.class);
     private final List<Timer> writes = new CopyOnWriteArrayList<>();
+    private final Measurements durations = new Measurements(PREFIX + "write");
     private volatile @Nullable StoreException problem;
     private volatile @Nullable Path damaged;
     private volatile long entries;
@@ -94,7 +96,7 @@ public final class StoreStatus {
         problem = null;
         entries = entriesNow;
         bytes = bytesNow;
-        writes.forEach(timer -> timer.record(Duration.ofMillis(tookMillis)));
+        writes.forEach(timer -> durations.record(() -> timer.record(Duration.ofMillis(tookMillis))));
     }
 
     /**
@@ -121,7 +123,7 @@ public final class StoreStatus {
                 .description("Size of the entries on disk")
                 .baseUnit("bytes")
                 .register(registry);
-        writes.add(Timer.builder(PREFIX + "write")
+        writes.add(Timer.builder(durations.name())
                 .description("Time until a batch of changes is durable")
                 .register(registry));
         for (Reason reason : Reason.values()) {

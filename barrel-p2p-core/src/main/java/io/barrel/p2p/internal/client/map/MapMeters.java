@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.map;
 
+import io.barrel.p2p.internal.base.problem.Measurements;
 import io.barrel.p2p.map.MapStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -20,6 +21,7 @@ final class MapMeters {
 
     private final Supplier<List<MapStatus>> maps;
     private final List<Counter> full = new CopyOnWriteArrayList<>();
+    private final Measurements refusals = new Measurements(PREFIX + "full");
 
     MapMeters(Supplier<List<MapStatus>> maps) {
         this.maps = maps;
@@ -32,7 +34,7 @@ final class MapMeters {
         Gauge.builder(PREFIX + "hidden", maps, all -> sum(all.get(), MapStatus::hidden))
                 .description("Map entries that only a later release can read")
                 .register(registry);
-        full.add(Counter.builder(PREFIX + "full")
+        full.add(Counter.builder(refusals.name())
                 .description("Map writes refused for lack of capacity")
                 .register(registry));
     }
@@ -43,6 +45,6 @@ final class MapMeters {
 
     /** A write was refused because the map is full. */
     void onRefused() {
-        full.forEach(Counter::increment);
+        full.forEach(counter -> refusals.record(counter::increment));
     }
 }

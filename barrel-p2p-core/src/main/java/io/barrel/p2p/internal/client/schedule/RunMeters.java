@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.problem.Measurements;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.schedule.Occurrence;
@@ -27,6 +28,9 @@ final class RunMeters {
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final List<Timers> registries = new CopyOnWriteArrayList<>();
 
+    private final Measurements lateness;
+    private final Measurements durations;
+
     private record Timers(Timer late, Map<RunResult.Kind, Timer> runs) {}
 
     /**
@@ -39,6 +43,8 @@ final class RunMeters {
         this.running = running;
         this.prefix = prefix;
         this.description = description;
+        this.lateness = new Measurements(prefix + "late");
+        this.durations = new Measurements(prefix + "run");
     }
 
     void bindTo(MeterRegistry registry, ActiveRuns active) {
@@ -46,12 +52,12 @@ final class RunMeters {
         for (RunResult.Kind kind : RunResult.Kind.values()) {
             runs.put(
                     kind,
-                    Timer.builder(prefix + "run")
+                    Timer.builder(durations.name())
                             .description(description)
                             .tag("outcome", kind.label())
                             .register(registry));
         }
-        Timer late = Timer.builder(prefix + "late")
+        Timer late = Timer.builder(lateness.name())
                 .description("Start delay of first attempts on this node")
                 .register(registry);
         Gauge.builder(prefix + "overrunning", active, ActiveRuns::overrunning)
@@ -70,12 +76,13 @@ final class RunMeters {
         if (occurrence.attempt() == 1) {
             long scheduledFor = occurrence.scheduledFor().toEpochMilli();
             Duration late = Duration.ofMillis(Math.max(0, node.wallMillis() - scheduledFor));
-            registries.forEach(registry -> registry.late().record(late));
+            registries.forEach(registry -> lateness.record(() -> registry.late().record(late)));
         }
         RunResult result = run.get();
         Duration took = Duration.ofMillis(node.now() - begun);
         for (Timers timers : registries) {
-            Objects.requireNonNull(timers.runs().get(result.kind())).record(took);
+            Timer timer = Objects.requireNonNull(timers.runs().get(result.kind()));
+            durations.record(() -> timer.record(took));
         }
         return result;
     }

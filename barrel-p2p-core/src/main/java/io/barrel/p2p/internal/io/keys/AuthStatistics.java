@@ -13,8 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts handshakes. The loop records them, and any thread reads: the counts are adders, and a lock guards the
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuthStatistics {
 
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.security.AuthStatistics");
     private static final int MAX_SAMPLES = 1024;
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
@@ -46,7 +43,7 @@ public final class AuthStatistics {
 
     /**
      * Calls a listener for every handshake that is counted, on the thread that records it, which is the loop: it must
-     * not block. One that throws is logged.
+     * neither block nor throw.
      */
     public void addListener(Consumer<HandshakeReport> listener) {
         listeners.add(listener);
@@ -65,17 +62,7 @@ public final class AuthStatistics {
             (report.incoming() ? incomingFail : outgoingFail).increment();
             counter(failure).increment();
         }
-        for (Consumer<HandshakeReport> listener : listeners) {
-            notifyListener(listener, report);
-        }
-    }
-
-    private static void notifyListener(Consumer<HandshakeReport> listener, HandshakeReport report) {
-        try {
-            listener.accept(report);
-        } catch (RuntimeException e) {
-            log.atError().setCause(e).log("A handshake listener failed; please report this");
-        }
+        listeners.forEach(listener -> listener.accept(report));
     }
 
     private LongAdder counter(AuthFailure failure) {

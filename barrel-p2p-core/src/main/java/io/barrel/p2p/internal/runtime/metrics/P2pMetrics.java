@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.metrics;
 
+import io.barrel.p2p.internal.base.problem.Measurements;
 import io.barrel.p2p.internal.io.keys.AuthStatistics;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.runtime.metrics.NodeStatistics.MessageType;
@@ -115,10 +116,11 @@ public final class P2pMetrics implements MeterBinder {
     }
 
     private void bindPauses(MeterRegistry registry) {
-        Timer pauses = Timer.builder(PREFIX + "node.pause")
+        Measurements pauses = new Measurements(PREFIX + "node.pause");
+        Timer timer = Timer.builder(pauses.name())
                 .description("Pauses of the node that lasted a second or more")
                 .register(registry);
-        statistics.pauseTimers.add(millis -> pauses.record(Duration.ofMillis(millis)));
+        statistics.pauseTimers.add(millis -> pauses.record(() -> timer.record(Duration.ofMillis(millis))));
     }
 
     private void bindMessages(MeterRegistry registry) {
@@ -195,15 +197,16 @@ public final class P2pMetrics implements MeterBinder {
                         .register(registry);
             }
         }
-        authStatistics.addListener(report -> record(registry, report));
+        Measurements handshakes = new Measurements(PREFIX + "dist.auth.duration");
+        authStatistics.addListener(report -> handshakes.record(() -> record(registry, handshakes.name(), report)));
         Gauge.builder(PREFIX + "tls.certificate.expiry", authentication, this::secondsToExpiry)
                 .description("Time until the TLS certificate expires")
                 .baseUnit("seconds")
                 .register(registry);
     }
 
-    private static void record(MeterRegistry registry, HandshakeReport report) {
-        Timer.builder(PREFIX + "dist.auth.duration")
+    private static void record(MeterRegistry registry, String name, HandshakeReport report) {
+        Timer.builder(name)
                 .description("Duration of authentication handshakes")
                 .publishPercentileHistogram()
                 .tags("role", role(report.incoming()), "outcome", outcome(report.failure() == null))

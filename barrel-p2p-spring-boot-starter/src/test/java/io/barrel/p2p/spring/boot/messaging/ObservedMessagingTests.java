@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.messaging.Message;
@@ -33,11 +34,14 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class ObservedMessagingTests {
 
@@ -137,6 +141,36 @@ class ObservedMessagingTests {
 
             assertThat(requested).isCompletedWithValue(ByteBuffer.allocate(0));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"supportsContext", "onStart", "onScopeOpened", "onScopeClosed", "onError", "onStop"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void observationThatFailsCostsOneWarningAndNoCall(String step, CapturedOutput output) {
+        ObservationRegistry failing = ObservationRegistry.create();
+        ObservationHandler<?> handler = mock(call -> {
+            if (call.getMethod().getName().equals(step)) {
+                throw new NoClassDefFoundError("from the test");
+            }
+            return call.getMethod().getReturnType() == boolean.class ? true : null;
+        });
+        failing.observationConfig().observationHandler(handler);
+
+        plain.withBean(ObservationRegistry.class, () -> failing)
+                .withBean(Handlers.class)
+                .run(context -> {
+                    CompletionStage<ByteBuffer> requested = request(context.getBean(Messaging.class), Map.of());
+                    reply.complete(ByteBuffer.allocate(0));
+                    assertThat(requested).isCompletedWithValue(ByteBuffer.allocate(0));
+
+                    for (int i = 0; i < 2; i++) {
+                        assertThat(mock.request("any", new byte[0])).isCompletedWithValue(ByteBuffer.allocate(0));
+                        assertThat(mock.request("failing", new byte[0])).isCompletedExceptionally();
+                    }
+                });
+
+        assertThat(failing.getCurrentObservationScope()).isNull();
+        assertThat(output).containsOnlyOnce("A measurement of barrel.p2p.handle is lost");
     }
 
     @Test

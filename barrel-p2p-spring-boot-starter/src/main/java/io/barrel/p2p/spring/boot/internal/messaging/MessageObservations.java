@@ -5,6 +5,7 @@ import io.barrel.p2p.gossip.Lagged;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.problem.Measurements;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.base.text.LogSafeText;
@@ -14,6 +15,7 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.service.NoSuchServiceException;
 import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
 import io.barrel.p2p.wire.NodeId;
+import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
@@ -37,8 +39,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageObservations {
 
+    private static final String PREFIX = "barrel.p2p.";
+
     private final ObservationRegistry registry;
     private final Problems problems;
+    private final Measurements requests = new Measurements(PREFIX + "request");
+    private final Measurements sends = new Measurements(PREFIX + "send");
+    private final Measurements broadcasts = new Measurements(PREFIX + "publish");
+    private final Measurements handlers = new Measurements(PREFIX + "handle");
+    private final Measurements listeners = new Measurements(PREFIX + "listen");
 
     /** Creates observations in the given registry. */
     MessageObservations(ObservationRegistry registry, Problems problems) {
@@ -60,7 +69,7 @@ final class MessageObservations {
             String callee,
             Map<String, String> context,
             Function<Map<String, String>, CompletionStage<ByteBuffer>> send) {
-        return observe(Kind.CLIENT, context, sender -> toAddress("request", sender, address, callee), send);
+        return observe(Kind.CLIENT, context, sender -> toAddress(requests, sender, address, callee), send);
     }
 
     /** As {@link #request}, for a message without a reply: until it has arrived. */
@@ -69,38 +78,39 @@ final class MessageObservations {
             String callee,
             Map<String, String> context,
             Function<Map<String, String>, CompletionStage<Void>> send) {
-        return observe(Kind.PRODUCER, context, sender -> toAddress("send", sender, address, callee), send);
+        return observe(Kind.PRODUCER, context, sender -> toAddress(sends, sender, address, callee), send);
     }
 
-    private Observation toAddress(String verb, SenderContext<?> sender, String address, String callee) {
+    private GuardedObservation toAddress(Measurements verb, SenderContext<?> sender, String address, String callee) {
         sender.setRemoteServiceName(callee);
-        return observation(verb, sender, "address", address).highCardinalityKeyValue("node", callee);
+        sender.addHighCardinalityKeyValue(KeyValue.of("node", callee));
+        return start(verb, sender, "address", address);
     }
 
     /** Observes a broadcast until it is being sent to the neighbours. */
     public CompletionStage<Void> publish(
             String topic, Map<String, String> context, Function<Map<String, String>, CompletionStage<Void>> publish) {
-        return observe(Kind.PRODUCER, context, sender -> observation("publish", sender, "topic", topic), publish);
+        return observe(Kind.PRODUCER, context, sender -> start(broadcasts, sender, "topic", topic), publish);
     }
 
-    private Observation observation(String verb, Observation.Context context, String kind, String destination) {
-        return Observation.createNotStarted("barrel.p2p." + verb, () -> context, registry)
-                .contextualName(verb + " " + destination)
-                .highCardinalityKeyValue(kind, destination);
+    private GuardedObservation start(Measurements verb, Observation.Context context, String kind, String destination) {
+        context.setContextualName(verb.name().substring(PREFIX.length()) + " " + destination);
+        context.addHighCardinalityKeyValue(KeyValue.of(kind, destination));
+        return new GuardedObservation(verb, registry, context);
     }
 
     private <T> CompletionStage<T> observe(
             Kind kind,
             Map<String, String> context,
-            Function<SenderContext<?>, Observation> observed,
+            Function<SenderContext<?>, GuardedObservation> start,
             Function<Map<String, String>, CompletionStage<T>> send) {
         Map<String, String> carrier = new HashMap<>(context);
         SenderContext<Map<String, String>> sender = new SenderContext<>(this::addIfItFits, kind);
         sender.setCarrier(carrier);
-        Observation observation = observed.apply(sender).start();
+        GuardedObservation observation = start.apply(sender);
         try {
             return endOnCompletion(observation, send.apply(carrier));
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             end(observation, e);
             throw e;
         }
@@ -126,38 +136,22 @@ final class MessageObservations {
         }
     }
 
-    /** Callbacks on the result run in the scope of the observation. */
-    private <T> CompletionStage<T> endOnCompletion(Observation observation, CompletionStage<T> sent) {
+    /**
+     * Callbacks on the result run in the scope of the observation, which has ended. The caller's scope cannot be used:
+     * it may end meanwhile on another thread, and Micrometer Tracing would then leave its trace on this one.
+     */
+    private static <T> CompletionStage<T> endOnCompletion(GuardedObservation observation, CompletionStage<T> sent) {
         CompletableFuture<T> result = HandoffFuture.dependentOn(sent);
         sent.whenComplete((value, failure) -> {
+            end(observation, failure);
+            Runnable closeScope = observation.reopenScope();
             try {
-                end(observation, failure);
-                inScope(observation, () -> Futures.complete(result, value, failure));
-            } finally {
-                // The caller waits for the result, even if an observation handler throws.
                 Futures.complete(result, value, failure);
+            } finally {
+                closeScope.run();
             }
         });
         return result;
-    }
-
-    /**
-     * Runs a task in the scope of an observation that has ended. The caller's scope cannot be used: it may end
-     * meanwhile on another thread, and Micrometer Tracing would then leave its trace on this one.
-     */
-    private void inScope(Observation ended, Runnable task) {
-        Observation.Scope before = registry.getCurrentObservationScope();
-        Observation.Scope scope;
-        try {
-            scope = ended.openScope();
-        } catch (RuntimeException e) {
-            // Micrometer's test registry, for example, rejects the scope of an observation that has ended.
-            registry.setCurrentObservationScope(before);
-            return;
-        }
-        try (scope) {
-            task.run();
-        }
     }
 
     /** Wraps a handler so that each call is observed until it has replied. */
@@ -166,22 +160,25 @@ final class MessageObservations {
         return handler.isOrdered() ? observed : MessageHandler.unordered(observed);
     }
 
-    @SuppressWarnings("try") // the scope only has to be open
     private CompletionStage<ByteBuffer> handle(Message message, MessageHandler handler) throws Exception {
-        Observation observation = received(
-                        message.wantsReply() ? Kind.SERVER : Kind.CONSUMER,
-                        message.context(),
-                        message.from(),
-                        receiver -> observation("handle", receiver, "address", message.address()))
-                .start();
+        Kind kind = message.wantsReply() ? Kind.SERVER : Kind.CONSUMER;
+        GuardedObservation observation =
+                start(handlers, received(kind, message.context(), message.from()), "address", message.address());
+        Runnable closeScope = observation.openScope();
         CompletionStage<ByteBuffer> reply;
-        try (Observation.Scope scope = observation.openScope()) {
+        try {
             reply = handler.onMessage(message);
-        } catch (Exception | Error e) {
+        } catch (Throwable e) {
+            closeScope.run();
             end(observation, e);
             throw e;
         }
-        reply.whenComplete((value, failure) -> end(observation, failure));
+        closeScope.run();
+        // Not whenComplete, which prints the failure for the stage that it returns.
+        reply.handle((value, failure) -> {
+            end(observation, failure);
+            return null;
+        });
         return reply;
     }
 
@@ -191,47 +188,38 @@ final class MessageObservations {
      * @param listener calls the listener and returns its failure, or null
      */
     public void listen(Broadcast broadcast, Supplier<@Nullable Throwable> listener) {
-        call(
-                listener,
-                received(
-                        Kind.CONSUMER,
-                        broadcast.context(),
-                        broadcast.origin(),
-                        receiver -> observation("listen", receiver, "topic", broadcast.topic())));
+        Observation.Context receiver = received(Kind.CONSUMER, broadcast.context(), broadcast.origin());
+        call(listener, start(listeners, receiver, "topic", broadcast.topic()));
     }
 
     /** Observes a listener that is called for lost broadcasts. This begins a new trace. */
     public void listen(Lagged lagged, Supplier<@Nullable Throwable> listener) {
-        call(listener, observation("listen", new Observation.Context(), "topic", lagged.topic()));
+        call(listener, start(listeners, new Observation.Context(), "topic", lagged.topic()));
     }
 
-    private static void call(Supplier<@Nullable Throwable> listener, Observation observation) {
-        observation.start();
+    private static void call(Supplier<@Nullable Throwable> listener, GuardedObservation observation) {
+        Runnable closeScope = observation.openScope();
         Throwable failure = null;
         try {
-            failure = observation.scoped(listener);
-        } catch (RuntimeException | Error e) {
+            failure = listener.get();
+        } catch (Throwable e) {
             failure = e;
             throw e;
         } finally {
+            closeScope.run();
             end(observation, failure);
         }
     }
 
-    private static Observation received(
-            Kind kind, Map<String, String> context, NodeId from, Function<ReceiverContext<?>, Observation> observed) {
+    private static Observation.Context received(Kind kind, Map<String, String> context, NodeId from) {
         ReceiverContext<Map<String, String>> receiver = new ReceiverContext<>((carrier, key) -> carrier.get(key), kind);
         receiver.setCarrier(context);
         receiver.setRemoteServiceName(from.value());
-        return observed.apply(receiver).highCardinalityKeyValue("node", from.value());
+        return receiver.addHighCardinalityKeyValue(KeyValue.of("node", from.value()));
     }
 
-    private static void end(Observation observation, @Nullable Throwable failure) {
-        observation.lowCardinalityKeyValue("outcome", outcome(failure));
-        if (failure != null) {
-            observation.error(failure);
-        }
-        observation.stop();
+    private static void end(GuardedObservation observation, @Nullable Throwable failure) {
+        observation.stop(outcome(failure), failure);
     }
 
     private static String outcome(@Nullable Throwable failure) {
