@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.actuate;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import java.time.Clock;
@@ -16,8 +17,8 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /**
  * The last events of a node. The oldest of the most frequent type are evicted first, so that a flood of one type leaves
- * the others. They are kept as long as the application runs, also when the node is restarted. The {@code -events}
- * thread records them and any thread reads them, under the monitor of their deque.
+ * the others. They are kept as long as the application runs, also when the node is restarted. The
+ * {@code -subscribers} thread records them and any thread reads them, under the monitor of their deque.
  */
 @RegisterReflectionForBinding(EventsDescriptor.class)
 final class EventHistory implements EndpointContributor, AutoCloseable {
@@ -36,7 +37,8 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
 
     EventHistory(BarrelP2p node, Clock clock) {
         this.clock = clock;
-        this.subscription = node.subscribe(NodeEvent.class, this::record);
+        InternalSubscriber<NodeEvent> recorder = this::record;
+        this.subscription = node.subscribe(NodeEvent.class, recorder);
     }
 
     @Override

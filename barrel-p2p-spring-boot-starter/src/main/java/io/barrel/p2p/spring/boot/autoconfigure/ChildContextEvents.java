@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Set;
@@ -51,7 +52,7 @@ final class ChildContextEvents implements DisposableBean {
 
     private void publish(NodeEvent event) {
         NodeApplicationEvent<NodeEvent> carrier = new NodeApplicationEvent<>(child, event);
-        listeners.multicastEvent(carrier, carrier.getResolvableType());
+        ApplicationCode.multicast(() -> listeners.multicastEvent(carrier, carrier.getResolvableType()));
     }
 
     /** The ids of the listener methods of beans that a parent context has too. */

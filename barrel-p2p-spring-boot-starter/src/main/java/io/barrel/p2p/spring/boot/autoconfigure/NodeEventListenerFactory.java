@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -70,7 +71,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
         }
     }
 
-    static void logFailure(Object listener, NodeApplicationEvent<?> event, RuntimeException failure) {
+    static void logFailure(Object listener, NodeApplicationEvent<?> event, Throwable failure) {
         logger.atError()
                 .setCause(failure)
                 .addKeyValue("eventText", event.getPayload())
@@ -89,15 +90,8 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
             if (!(event instanceof NodeApplicationEvent<?> carrier)) {
                 super.onApplicationEvent(event);
             } else if (carrier.markNotified(this)) {
-                call(carrier);
-            }
-        }
-
-        private void call(NodeApplicationEvent<?> event) {
-            try {
-                super.onApplicationEvent(event);
-            } catch (RuntimeException e) {
-                logFailure(this, event, e);
+                ApplicationCode.run(
+                        () -> super.onApplicationEvent(event), failure -> logFailure(this, carrier, failure));
             }
         }
     }

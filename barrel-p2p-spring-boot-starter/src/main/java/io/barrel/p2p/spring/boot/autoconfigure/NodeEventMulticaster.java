@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
@@ -21,10 +22,8 @@ final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
 
     @Override
     protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
-        try {
-            super.invokeListener(listener, event);
-        } catch (RuntimeException e) {
-            NodeEventListenerFactory.logFailure(listener, (NodeApplicationEvent<?>) event, e);
-        }
+        ApplicationCode.run(
+                () -> super.invokeListener(listener, event),
+                failure -> NodeEventListenerFactory.logFailure(listener, (NodeApplicationEvent<?>) event, failure));
     }
 }

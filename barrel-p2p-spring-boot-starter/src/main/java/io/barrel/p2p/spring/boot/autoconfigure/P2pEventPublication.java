@@ -3,7 +3,9 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.spring.boot.internal.support.ContextHierarchy;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,15 +70,14 @@ final class P2pEventPublication
     private void publish(
             NodeEvent event, ApplicationEventMulticaster multicaster, @Nullable ApplicationContext parent) {
         NodeApplicationEvent<NodeEvent> carrier = new NodeApplicationEvent<>(context, event);
-        try {
-            multicaster.multicastEvent(carrier, carrier.getResolvableType());
-        } catch (RuntimeException e) {
-            logger.atError()
-                    .setCause(e)
-                    .addKeyValue("eventText", event)
-                    .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
-            methods.invokeRemaining(carrier);
-        }
+        Consumer<Throwable> log = failure -> logger.atError()
+                .setCause(failure)
+                .addKeyValue("eventText", event)
+                .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
+        ApplicationCode.run(() -> Multicasters.multicast(multicaster, carrier, log), failure -> {
+            log.accept(failure);
+            ApplicationCode.multicast(() -> methods.invokeRemaining(carrier));
+        });
         publishToAncestors(carrier, parent);
     }
 
@@ -84,10 +85,11 @@ final class P2pEventPublication
     private static void publishToAncestors(NodeApplicationEvent<?> event, @Nullable ApplicationContext parent) {
         if (parent instanceof AbstractApplicationContext plain
                 && !plain.containsBeanDefinition(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)) {
-            NodeEventMulticaster.of(plain).multicastEvent(event, event.getResolvableType());
+            ApplicationCode.multicast(
+                    () -> NodeEventMulticaster.of(plain).multicastEvent(event, event.getResolvableType()));
             publishToAncestors(event, plain.getParent());
         } else if (parent != null) {
-            parent.publishEvent(event);
+            ApplicationCode.multicast(() -> parent.publishEvent(event));
         }
     }
 

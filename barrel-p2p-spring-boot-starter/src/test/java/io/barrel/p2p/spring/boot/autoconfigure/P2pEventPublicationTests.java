@@ -15,10 +15,15 @@ import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.ApplicationExecutor;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.Unprintable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
@@ -85,6 +90,38 @@ class P2pEventPublicationTests {
             assertThat(context.getBean(Throwing.class).called).isEqualTo(1);
             assertThat(context.getBean(Recording.class).all).hasSize(1);
         });
+    }
+
+    @Test
+    void mistakeOfAnApplicationListenerDoesNotReachTheNext() throws Exception {
+        List<Runnable> mistakes = List.of(
+                () -> {
+                    throw new AssertionError("not my day");
+                },
+                () -> {
+                    throw new Unprintable();
+                },
+                () -> Thread.currentThread().interrupt(),
+                () -> {});
+        List<Boolean> beganInterrupted = new CopyOnWriteArrayList<>();
+        ApplicationExecutor events = new ApplicationExecutor(Executors.newSingleThreadExecutor(), 1);
+        Runnable publish = () -> mock.publish(new PeerDown(MockNode.ACTIVE, DownReason.GRACEFUL));
+        CallSite site = CallSite.of("events", "a listener", () -> false);
+        runner.run(context -> {
+            for (Runnable mistake : mistakes) {
+                context.addApplicationListener(ApplicationListener.forPayload(event -> {
+                    beganInterrupted.add(Thread.currentThread().isInterrupted());
+                    mistake.run();
+                }));
+            }
+
+            assertThat(events.submit(() -> ApplicationCode.run(site, publish::run, failure -> {}))
+                            .get())
+                    .isTrue();
+        });
+        events.shutdown();
+
+        assertThat(beganInterrupted).containsExactly(false, false, false, false);
     }
 
     @Test

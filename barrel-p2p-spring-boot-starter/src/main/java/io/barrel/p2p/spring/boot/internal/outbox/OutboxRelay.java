@@ -3,11 +3,13 @@ package io.barrel.p2p.spring.boot.internal.outbox;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
+import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Applied;
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
@@ -140,9 +142,9 @@ public final class OutboxRelay implements SmartLifecycle {
         // No flush was scheduled for what was committed during the drain.
         flushing.set(false);
         flushSoon();
-        subscriptions = List.of(
-                node.subscribe(MemberSuspected.class, event -> drainWithin(0)),
-                node.subscribe(MemberDown.class, event -> drainWithin(0)));
+        InternalSubscriber<NodeEvent> takeOver = event -> drainWithin(0);
+        subscriptions =
+                List.of(node.subscribe(MemberSuspected.class, takeOver), node.subscribe(MemberDown.class, takeOver));
         onDrained(first, left.get());
     }
 
