@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,12 +128,8 @@ final class InFlightLoads {
             checkNoCycle(other);
             return other.value().copy();
         }
-        CompletableFuture<@Nullable ValueWrapper> loading;
-        try {
-            loading = loader.get();
-        } catch (RuntimeException | Error e) {
-            loading = CompletableFuture.failedFuture(e);
-        }
+        CompletableFuture<@Nullable ValueWrapper> loading =
+                ApplicationCode.call(loader::get, CompletableFuture::failedFuture);
         newLoad.caller().set(null);
         return loading.whenComplete((value, failure) -> {
             try {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -135,7 +136,13 @@ final class P2pCache implements CacheHandle {
     /** If null is not allowed, the caller still gets it, but the cache does not keep it. */
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-        return cache.getAsync(key, () -> valueLoader.get().thenApply(this::wrapIfAllowed))
+        return cache.getAsync(
+                        key,
+                        () -> valueLoader
+                                .get()
+                                .exceptionallyCompose(
+                                        failure -> CompletableFuture.failedFuture(Throwables.printable(failure)))
+                                .thenApply(this::wrapIfAllowed))
                 .thenApply(P2pCache::unwrap);
     }
 

@@ -2,19 +2,23 @@ package io.barrel.p2p.spring.boot.cache;
 
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.cache.EvictionsClient;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NoOpCache;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The caches of one cache manager by name, and their subscription to the evictions of other nodes.
@@ -52,7 +56,10 @@ final class SharedCaches implements AutoCloseable {
         this.bus = evictions instanceof EvictionBus own ? own : new PlainEvictionBus(evictions);
         this.all = new TransactionalCache(new SharedCache(
                 EvictionBus.ALL_CACHES, this::publishClearAll, new CacheKeys(writers, warnings), warnings));
-        this.subscription = bus.subscribe(this::onEviction);
+        this.subscription = bus.subscribe(
+                bus instanceof PlainEvictionBus
+                        ? this::onEviction
+                        : eviction -> ApplicationCode.multicast(() -> onEviction(eviction)));
     }
 
     CacheWarnings warnings() {
@@ -91,8 +98,16 @@ final class SharedCaches implements AutoCloseable {
         }
     }
 
+    /** A cache that fails does not keep the eviction from the others. The bus reports what is thrown. */
     private void onEviction(Eviction eviction) {
-        targets(eviction.cache()).forEach(cache -> cache.shared().onEviction(eviction.key(), eviction.unless()));
+        Set<Throwable> failures = new LinkedHashSet<>();
+        for (TransactionalCache cache : targets(eviction.cache())) {
+            ApplicationCode.run(() -> cache.shared().onEviction(eviction.key(), eviction.unless()), failures::add);
+        }
+        failures.stream().findFirst().ifPresent(first -> {
+            failures.stream().skip(1).forEach(first::addSuppressed);
+            ReflectionUtils.rethrowRuntimeException(first);
+        });
     }
 
     private synchronized List<TransactionalCache> targets(String name) {

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.map;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -10,6 +11,7 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -109,12 +111,13 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
     /** Prefers the current value, so that a late call does not undo {@link #catchUp}. */
     @Override
     public synchronized void changed(String property, String value) {
-        set(property, current(property).orElse(value));
+        ApplicationCode.multicast(() -> set(property, current(property).orElse(value)));
     }
 
     @Override
     public synchronized void removed(String property) {
-        current(property).ifPresentOrElse(value -> set(property, value), () -> unset(property));
+        ApplicationCode.multicast(
+                () -> current(property).ifPresentOrElse(value -> set(property, value), () -> unset(property)));
     }
 
     private Optional<String> current(String property) {
@@ -162,17 +165,20 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
 
     /** The beans with setters that a property belongs to. One that refuses the value must not keep others from it. */
     private void forEachBean(String property, BiConsumer<ConfigurationPropertiesBean, Object> action) {
-        attempt(property, () -> {
-            for (ConfigurationPropertiesBean bean :
-                    ConfigurationPropertiesBean.getAll(context).values()) {
+        List<ConfigurationPropertiesBean> beans = new ArrayList<>();
+        attempt(
+                property,
+                () -> beans.addAll(ConfigurationPropertiesBean.getAll(context).values()));
+        for (ConfigurationPropertiesBean bean : beans) {
+            attempt(property, () -> {
                 Object instance = bean.getInstance();
                 if (instance != null
                         && bean.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT
                         && prefix(bean).isAncestorOf(name(property))) {
-                    attempt(property, () -> action.accept(bean, instance));
+                    action.accept(bean, instance);
                 }
-            }
-        });
+            });
+        }
     }
 
     private static ConfigurationPropertyName prefix(ConfigurationPropertiesBean bean) {
@@ -183,10 +189,8 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
         return ConfigurationPropertyName.adapt(property, '.');
     }
 
-    private void attempt(String property, Runnable binding) {
-        try {
-            binding.run();
-        } catch (RuntimeException e) {
+    private void attempt(String property, ApplicationCode.Action binding) {
+        ApplicationCode.run(binding, e -> {
             log.atError()
                     .setCause(ConversionFailures.redact(e))
                     .addKeyValue("property", property)
@@ -194,7 +198,7 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
             String fix = "Correct or remove it in the map " + MAP + ".";
             Problem problem = ProblemCode.CONFIGURATION_IGNORED.warning(property, "A bean refuses its new value.", fix);
             problems.raise(problem.alreadyLogged());
-        }
+        });
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.messaging;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
@@ -34,7 +36,7 @@ final class ScatterGather<T> {
     private final AtomicInteger due = new AtomicInteger();
     private final Map<NodeId, CompletableFuture<T>> inFlight = new ConcurrentHashMap<>();
     private final Queue<MemberReply<T>> replies = new ConcurrentLinkedQueue<>();
-    private final CompletableFuture<List<MemberReply<T>>> result = new CompletableFuture<>();
+    private final CompletableFuture<List<MemberReply<T>>> result = new NodeFuture<>();
 
     /**
      * Creates a scatter-gather request.
@@ -59,7 +61,8 @@ final class ScatterGather<T> {
     @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
     CompletableFuture<List<MemberReply<T>>> start() {
         if (left.isEmpty()) {
-            return CompletableFuture.completedFuture(List.of());
+            result.complete(List.of());
+            return result;
         }
         result.whenComplete((all, failure) -> {
             if (result.isCancelled()) {
@@ -109,12 +112,9 @@ final class ScatterGather<T> {
     private CompletableFuture<T> request(NodeId node) {
         long remaining = (deadlineNanos - System.nanoTime()) / 1_000_000;
         if (remaining > 0) {
-            try {
-                return request.apply(node, Duration.ofMillis(remaining));
-            } catch (RuntimeException e) {
-                // Not thrown, so that the other members are still queried.
-                return CompletableFuture.failedFuture(e);
-            }
+            // A failure is not thrown, so that the other members are still queried.
+            return ApplicationCode.call(
+                    () -> request.apply(node, Duration.ofMillis(remaining)), CompletableFuture::failedFuture);
         }
         return CompletableFuture.failedFuture(new MessagingException(
                 MessagingFailure.TIMEOUT,

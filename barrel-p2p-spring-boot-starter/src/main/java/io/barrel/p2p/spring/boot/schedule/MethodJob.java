@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The job of a {@link P2pScheduled} or {@link ReminderListener} method. Needs no spring-tx or spring-jdbc.
@@ -83,10 +84,7 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
         try {
             method.callAndWait(occurrence);
         } catch (InvocationTargetException e) {
-            if (e.getTargetException() instanceof Error error) {
-                throw error;
-            }
-            throw (Exception) e.getTargetException();
+            ReflectionUtils.rethrowException(e.getTargetException());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.messaging.RemoteErrorException;
@@ -7,7 +9,6 @@ import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
-import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -71,21 +72,24 @@ final class DeclaredExceptions {
      */
     Throwable toRemoteFailure(Throwable thrown) {
         Throwable failure = ReplyReader.cause(thrown);
-        if (declared.stream().noneMatch(type -> type.isInstance(failure))) {
+        Throwable original = Throwables.original(failure);
+        if (declared.stream().noneMatch(type -> type.isInstance(original))) {
             return thrown;
         }
-        try {
-            ByteBuffer payload = write(failure);
-            if (payload.remaining() <= ErrorPayloadException.MAX_PAYLOAD) {
-                return new ErrorPayloadException(failure, payload);
-            }
-            warnOfUnwritten(failure, "it has more than " + ErrorPayloadException.MAX_PAYLOAD + " bytes");
-        } catch (RuntimeException | Error e) {
-            // The caller must get the failure in any case.
-            Throwable reason = ConversionFailures.redact(e);
-            warnOfUnwritten(failure, LogSafeText.of(String.valueOf(reason.getMessage())));
+        return ApplicationCode.call(() -> withPayload(failure, original), unwritten -> {
+            Throwable reason = ConversionFailures.redact(unwritten);
+            warnOfUnwritten(original, LogSafeText.of(String.valueOf(reason.getMessage())));
             logger.debug("Why it cannot be written", reason);
+            return failure;
+        });
+    }
+
+    private Throwable withPayload(Throwable failure, Throwable original) {
+        ByteBuffer payload = write(original);
+        if (payload.remaining() <= ErrorPayloadException.MAX_PAYLOAD) {
+            return new ErrorPayloadException(failure, payload);
         }
+        warnOfUnwritten(original, "it has more than " + ErrorPayloadException.MAX_PAYLOAD + " bytes");
         return failure;
     }
 
@@ -121,12 +125,12 @@ final class DeclaredExceptions {
                 || !remote.payload().hasRemaining()) {
             return failure;
         }
-        try {
-            return create(ExceptionEnvelope.read(RawPayload.bytes(remote.payload())), remote);
-        } catch (PayloadException | RuntimeException | LinkageError e) {
-            logger.debug("The failure that {} sent cannot be read", remote.node(), ConversionFailures.redact(e));
-            return failure;
-        }
+        return ApplicationCode.call(
+                () -> create(ExceptionEnvelope.read(RawPayload.bytes(remote.payload())), remote), e -> {
+                    logger.debug(
+                            "The failure that {} sent cannot be read", remote.node(), ConversionFailures.redact(e));
+                    return failure;
+                });
     }
 
     /** Prefers a superclass that loses no inherited fields to a class that is created from the message alone. */

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
@@ -146,25 +147,12 @@ final class ExceptionFactory {
     }
 
     private @Nullable Throwable create(Candidate candidate, ExceptionEnvelope envelope, Throwable cause) {
-        Throwable created;
-        try {
-            created = Objects.requireNonNull(call(candidate));
-            for (ExceptionProperty property : properties.values()) {
-                ByteBuffer value = envelope.properties().get(property.name());
-                if (value != null && !Modifier.isFinal(property.field().getModifiers())) {
-                    property.set(created, read(value, property.field().getGenericType()));
-                }
-            }
-            if ((candidate.guessed() || candidate.sentCount() == 0)
-                    && !Objects.equals(created.getMessage(), envelope.message())) {
-                return null;
-            }
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        Throwable created = ApplicationCode.<@Nullable Throwable>call(() -> restore(candidate, envelope), e -> {
             logger.debug(
                     "{} cannot be created with {}", type.getName(), candidate.creator(), ConversionFailures.redact(e));
             return null;
-        }
-        if (created.getCause() == null) {
+        });
+        if (created != null && created.getCause() == null) {
             try {
                 created.initCause(cause);
             } catch (IllegalStateException e) {
@@ -173,6 +161,19 @@ final class ExceptionFactory {
             }
         }
         return created;
+    }
+
+    private @Nullable Throwable restore(Candidate candidate, ExceptionEnvelope envelope)
+            throws ReflectiveOperationException {
+        Throwable created = Objects.requireNonNull(call(candidate));
+        for (ExceptionProperty property : properties.values()) {
+            ByteBuffer value = envelope.properties().get(property.name());
+            if (value != null && !Modifier.isFinal(property.field().getModifiers())) {
+                property.set(created, read(value, property.field().getGenericType()));
+            }
+        }
+        boolean uncertain = candidate.guessed() || candidate.sentCount() == 0;
+        return uncertain && !Objects.equals(created.getMessage(), envelope.message()) ? null : created;
     }
 
     private static @Nullable Throwable call(Candidate candidate) throws ReflectiveOperationException {

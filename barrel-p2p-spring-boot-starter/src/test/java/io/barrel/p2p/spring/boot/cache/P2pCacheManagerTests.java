@@ -4,10 +4,16 @@ import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.barrel.p2p.cache.Evictions;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
+import io.barrel.p2p.spring.boot.Unprintable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -98,6 +104,37 @@ class P2pCacheManagerTests {
         cache.put("apple", "newer");
         CacheClock.advance(ProvisionalKeys.TIME_TO_LIVE);
         assertThat(cache.get("apple")).isNotNull();
+    }
+
+    @Test
+    void loadThatFailsUnprintablyDoesNotHoldUpTheNext() {
+        CompletableFuture<Integer> loading = new CompletableFuture<>();
+        CompletableFuture<Integer> retrieved = here().retrieve("apple", () -> loading);
+
+        loading.completeExceptionally(new Unprintable());
+
+        assertThat(retrieved).isCompletedExceptionally();
+        assertThat(here().retrieve("apple", () -> CompletableFuture.completedFuture(1)))
+                .isCompletedWithValue(1);
+    }
+
+    @Test
+    void cacheThatCannotBeClearedKeepsNoOtherFromIt() {
+        IllegalStateException failure = new IllegalStateException("no");
+        Cache broken = spy(new ConcurrentMapCache("a"));
+        willThrow(failure).given(broken).invalidate();
+        Cache healthy = new ConcurrentMapCache("b");
+        healthy.put("apple", 1);
+        LinkedEvictions node = LinkedEvictions.of(1).get(0);
+        try (SharedCaches caches = new SharedCaches(node, List::of)) {
+            caches.share(new CacheStore(broken));
+            caches.share(new CacheStore(healthy));
+
+            assertThatThrownBy(() -> node.receive(Eviction.ofAll(EvictionBus.ALL_CACHES)))
+                    .isSameAs(failure);
+        }
+
+        assertThat(healthy.get("apple")).isNull();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.Unprintable;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pListenerAutoConfiguration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -93,6 +95,18 @@ class FailingHandlerTests {
                 .contains(failure);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"now", "later"})
+    void exceptionThatCannotBePrintedFailsTheRequestAndIsLoggedOnce(String address, CapturedOutput output) {
+        runner.withBean(FailingUnprintably.class)
+                .run(context ->
+                        assertThat(failure(mock.request(address, new byte[0]))).hasMessage(Unprintable.TEXT));
+
+        assertThat(output)
+                .containsOnlyOnce("failed for a message to " + address)
+                .contains(Unprintable.TEXT);
+    }
+
     @Test
     void failureOfAMessageWithoutReplyIsLogged(CapturedOutput output) {
         runner.withBean(Failing.class).run(context -> {
@@ -112,6 +126,19 @@ class FailingHandlerTests {
     }
 
     record Order(String item) {}
+
+    static class FailingUnprintably {
+
+        @P2pHandler("now")
+        void now() {
+            throw new Unprintable();
+        }
+
+        @P2pHandler("later")
+        CompletionStage<String> later() {
+            return CompletableFuture.failedFuture(new Unprintable());
+        }
+    }
 
     static class Reading {
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.spring.boot.internal.cloud.RegistryAnswers.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,13 +69,12 @@ public final class P2pDiscoveryClient implements DiscoveryClient {
 
     private List<ServiceInstance> listedByOthers(String serviceId) {
         for (DiscoveryClient other : preferred) {
-            try {
-                List<ServiceInstance> listed = other.getInstances(serviceId);
-                if (!CollectionUtils.isEmpty(listed)) {
-                    return listed;
-                }
-            } catch (RuntimeException e) {
-                RegistryQuestion.logFailure(other.description(), serviceId, e);
+            List<ServiceInstance> listed = ApplicationCode.call(() -> other.getInstances(serviceId), failure -> {
+                RegistryQuestion.logFailure(other.description(), serviceId, failure);
+                return List.of();
+            });
+            if (!CollectionUtils.isEmpty(listed)) {
+                return listed;
             }
         }
         return List.of();

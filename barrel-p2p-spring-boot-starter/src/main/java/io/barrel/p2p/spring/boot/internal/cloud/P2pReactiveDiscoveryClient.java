@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.spring.boot.internal.cloud.RegistryAnswers.Reply;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +71,8 @@ public final class P2pReactiveDiscoveryClient implements ReactiveDiscoveryClient
         List<ServiceInstance> first = Flux.fromIterable(preferred)
                 .flatMap(other -> Flux.defer(() -> other.getInstances(serviceId))
                         .collectList()
-                        .doOnError(failure -> RegistryQuestion.logFailure(other.description(), serviceId, failure))
+                        .doOnError(failure -> RegistryQuestion.logFailure(
+                                other.description(), serviceId, Throwables.printable(failure)))
                         .onErrorComplete())
                 .filter(listed -> !listed.isEmpty())
                 .blockFirst();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -42,14 +43,9 @@ final class RegistryQuestion {
         this.previous = previous;
         Runnable lookUp = REGISTERED_CONTEXT.decorate(() -> listed = List.copyOf(clients.get()));
         Runnable task = () -> {
-            try {
-                lookUp.run();
-            } catch (RuntimeException e) {
-                logFailure("A discovery client", name, e);
-            } finally {
-                // Other callers continue on this thread, so it must no longer have the context of the first.
-                answer.complete(new Answer(listed, nanos.getAsLong()));
-            }
+            ApplicationCode.run(lookUp::run, failure -> logFailure("A discovery client", name, failure));
+            // Other callers continue on this thread, so it must no longer have the context of the first.
+            answer.complete(new Answer(listed, nanos.getAsLong()));
         };
         this.thread = new Thread(null, task, "barrel-p2p-cloud-lookup", 0, false);
     }

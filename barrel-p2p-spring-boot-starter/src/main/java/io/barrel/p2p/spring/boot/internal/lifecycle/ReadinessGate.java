@@ -5,6 +5,7 @@ import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.node.JoinStatus;
@@ -175,7 +176,8 @@ public final class ReadinessGate implements DisposableBean {
             JoinStatus status = node.joinStatus();
             if (!status.isPending() && !status.isBlocked()) {
                 joinLog.atInfo().log("No seed node refuses this node: the application can accept traffic");
-                application.release();
+                ApplicationCode.run(
+                        application::release, failure -> joinLog.error("A listener to the readiness failed", failure));
                 return;
             }
             if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {

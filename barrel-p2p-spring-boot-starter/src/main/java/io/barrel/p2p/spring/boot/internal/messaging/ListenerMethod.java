@@ -3,12 +3,13 @@ package io.barrel.p2p.spring.boot.internal.messaging;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,18 +68,23 @@ final class ListenerMethod implements GossipListener {
     /** As {@link #invoke(Broadcast)}, with the first failure of several methods. */
     @Nullable
     Throwable invoke(Lagged lagged) {
-        List<Throwable> failures = laggedMethods.stream()
-                .map(listener -> call(listener, lagged, lagged.topic(), ""))
-                .filter(Objects::nonNull)
-                .toList();
-        return failures.isEmpty() ? null : failures.get(0);
+        List<@Nullable Throwable> results = new ArrayList<>();
+        ApplicationCode.multicast(
+                () -> laggedMethods.forEach(listener -> results.add(call(listener, lagged, lagged.topic(), ""))));
+        return results.stream().filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     private <M> @Nullable Throwable call(BeanMethod<M> method, M message, String topic, Object origin) {
-        try {
-            method.callAndWait(message);
-            return null;
-        } catch (PayloadException e) {
+        return ApplicationCode.<@Nullable Throwable>call(
+                () -> {
+                    method.callAndWait(message);
+                    return null;
+                },
+                failure -> report(method, topic, origin, failure));
+    }
+
+    private Throwable report(BeanMethod<?> method, String topic, Object origin, Throwable failure) {
+        if (failure instanceof PayloadException e) {
             String reason = "Skipped a broadcast to " + topic + " from " + origin + " that " + method.name()
                     + " cannot accept: " + e.getMessage();
             failures.get()
@@ -87,13 +93,13 @@ final class ListenerMethod implements GossipListener {
                             () -> logger.atWarn().log("{}", reason));
             logger.debug("Why it cannot be accepted", e);
             return e;
-        } catch (InvocationTargetException e) {
-            logger.atError()
-                    .addKeyValue("topic", topic)
-                    .addKeyValue("origin", origin)
-                    .setCause(e.getTargetException())
-                    .log("{} failed for a broadcast to {}", method.name(), topic);
-            return e.getTargetException();
         }
+        Throwable thrown = BeanMethod.thrown(failure);
+        logger.atError()
+                .addKeyValue("topic", topic)
+                .addKeyValue("origin", origin)
+                .setCause(thrown)
+                .log("{} failed for a broadcast to {}", method.name(), topic);
+        return thrown;
     }
 }

@@ -1,5 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -67,11 +70,6 @@ public final class BeanMethod<M> {
                 validation.check(called, values);
             }
             return TargetInvoker.invoke(method, called, values);
-        } catch (InvocationTargetException e) {
-            if (e.getTargetException() instanceof VirtualMachineError error) {
-                throw error;
-            }
-            throw e;
         } catch (IllegalAccessException | RuntimeException e) {
             throw new InvocationTargetException(e);
         }
@@ -84,7 +82,11 @@ public final class BeanMethod<M> {
     public void callAndWait(M message) throws PayloadException, InvocationTargetException {
         if (call(message) instanceof CompletableFuture<?> later) {
             try {
-                later.get();
+                // Not get() on the future itself, which prints its failure.
+                Throwable failure = later.handle((value, thrown) -> thrown).get();
+                if (failure != null) {
+                    throw new InvocationTargetException(Futures.cause(failure));
+                }
             } catch (ExecutionException e) {
                 throw new InvocationTargetException(e.getCause());
             } catch (InterruptedException e) {
@@ -95,5 +97,12 @@ public final class BeanMethod<M> {
                 throw new InvocationTargetException(e);
             }
         }
+    }
+
+    /** What the method has thrown, given the failure that {@link ApplicationCode} reports for its call. */
+    public static Throwable thrown(Throwable failure) {
+        return Throwables.original(failure) instanceof InvocationTargetException call
+                ? Throwables.printable(call.getTargetException())
+                : failure;
     }
 }

@@ -2,7 +2,6 @@ package io.barrel.p2p.spring.boot.internal.method;
 
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public record ConvertedPayload(PayloadConverter converter, Type type, boolean nu
         Object value;
         try {
             value = converter.convert(payload, type);
-        } catch (IOException | RuntimeException e) {
+        } catch (Exception e) {
             value = convertFallback(unread, e);
         }
         if (value == null && !nullable) {

@@ -1,10 +1,9 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,42 +34,45 @@ public final class MessageResponder {
      * @return completes with the reply, or fails; never null. This method does not throw
      */
     public <M> CompletionStage<ByteBuffer> respond(Message message, BeanMethod<M> method, M called, ReplyWriter reply) {
-        Object returned;
-        try {
-            returned = method.call(called);
-        } catch (PayloadException e) {
-            return refuse(message, method.name(), e);
-        } catch (InvocationTargetException e) {
-            failed(message, method.name(), e.getTargetException());
-            return CompletableFuture.failedStage(e.getTargetException());
-        } catch (Error e) {
-            // Such as a stack overflow. It must not end the thread, which has more messages of this sender to handle.
-            failed(message, method.name(), e);
-            return CompletableFuture.failedStage(e);
-        }
-        Answer answer = new Answer(message, method.name(), reply, new CompletableFuture<>(), MDC.getCopyOfContextMap());
+        return ApplicationCode.call(() -> answer(message, method.name(), method.call(called), reply), failure -> {
+            if (failure instanceof PayloadException refusal) {
+                return refuse(message, method.name(), refusal);
+            }
+            Throwable thrown = BeanMethod.thrown(failure);
+            failed(message, method.name(), thrown);
+            return CompletableFuture.failedStage(thrown);
+        });
+    }
+
+    private CompletionStage<ByteBuffer> answer(
+            Message message, String method, @Nullable Object returned, ReplyWriter reply) {
+        Answer answer = new Answer(message, method, reply, new CompletableFuture<>(), MDC.getCopyOfContextMap());
         if (returned instanceof CompletionStage<?> stage) {
-            stage.whenComplete((value, failure) -> complete(answer, value, failure));
+            // Not whenComplete, which prints the failure for the stage that it returns.
+            stage.handle((value, failure) -> complete(answer, value, failure));
         } else {
             complete(answer, returned, null);
         }
         return answer.result();
     }
 
-    /** Completes the reply in any case. Otherwise the sender would wait until its timeout. */
-    private void complete(Answer answer, @Nullable Object value, @Nullable Throwable failure) {
-        Throwable reason = failure == null ? null : Futures.cause(failure);
-        if (reason == null) {
-            try {
-                answer.result()
-                        .complete(answer.message().wantsReply() ? answer.reply().of(value) : EMPTY);
-                return;
-            } catch (IOException | RuntimeException | Error e) {
-                reason = e;
-            }
-        }
-        logLater(answer, reason);
-        answer.result().completeExceptionally(reason);
+    /** Completes the reply in any case, or the sender would wait until its timeout. Returns whether it is a success. */
+    private boolean complete(Answer answer, @Nullable Object value, @Nullable Throwable failure) {
+        return ApplicationCode.run(
+                () -> {
+                    if (failure != null) {
+                        throw Futures.cause(failure);
+                    }
+                    answer.result()
+                            .complete(
+                                    answer.message().wantsReply()
+                                            ? answer.reply().of(value)
+                                            : EMPTY);
+                },
+                reason -> {
+                    logLater(answer, reason);
+                    answer.result().completeExceptionally(reason);
+                });
     }
 
     /**

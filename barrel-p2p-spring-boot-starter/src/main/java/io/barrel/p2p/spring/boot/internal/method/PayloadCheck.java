@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.method;
 import static io.barrel.p2p.spring.boot.internal.method.PayloadComparison.UNTYPED;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.spring.boot.internal.method.JsonShape.StateField;
 import io.barrel.p2p.spring.boot.internal.method.PayloadDifference.Change;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
@@ -323,11 +324,9 @@ public final class PayloadCheck {
     }
 
     private static <T extends @Nullable Object> T attempt(Supplier<T> step, T fallback) {
-        try {
-            return step.get();
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            logger.debug("A payload is not compared completely", ConversionFailures.redact(e));
+        return ApplicationCode.call(step::get, failure -> {
+            logger.debug("A payload is not compared completely", ConversionFailures.redact(failure));
             return fallback;
-        }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -38,18 +39,14 @@ public interface ReplyReader<T> {
     static <T> CompletableFuture<@Nullable T> from(
             CompletionStage<ByteBuffer> request, ReplyReader<T> reading, UnaryOperator<Throwable> failing) {
         CompletableFuture<@Nullable T> result = HandoffFuture.dependentOn(request);
-        request.whenComplete((reply, failure) -> {
-            if (failure != null) {
-                result.completeExceptionally(failing.apply(cause(failure)));
-                return;
-            }
-            try {
-                result.complete(reading.read(reply));
-            } catch (Exception | Error e) {
-                // The future must complete in any case.
-                result.completeExceptionally(e);
-            }
-        });
+        request.whenComplete((reply, failure) -> ApplicationCode.run(
+                () -> {
+                    if (failure != null) {
+                        throw failing.apply(cause(failure));
+                    }
+                    result.complete(reading.read(reply));
+                },
+                result::completeExceptionally));
         return result;
     }
 

@@ -17,7 +17,7 @@ public interface ReplyWriter {
         return value -> {
             try {
                 return writer.of(value);
-            } catch (IOException | RuntimeException e) {
+            } catch (Exception e) {
                 if (ConversionFailures.redact(e) instanceof RuntimeException redacted) {
                     throw redacted;
                 }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.outbox;
 
 import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Applied;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Change;
@@ -59,7 +60,7 @@ final class OutboxTransaction implements TransactionSynchronization {
         final Change change;
         final Key key;
         final Function<Cancelled, T> value;
-        final CompletableFuture<T> result = new CompletableFuture<>();
+        final CompletableFuture<T> result = new NodeFuture<>();
 
         /** What the row holds. */
         Prepared prepared;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -113,13 +114,10 @@ public final class OpenSockets implements WebSocketMessageBrokerConfigurer {
         /** Spring resets the {@code websocket} scope of the thread, which may be that of a message handler. */
         void endSession() {
             SimpAttributes scope = SimpAttributesContextHolder.getAttributes();
-            try {
-                handler.afterConnectionClosed(socket, CloseStatus.POLICY_VIOLATION);
-            } catch (Exception e) {
-                log.warn("A WebSocket handler failed at the end of a session", e);
-            } finally {
-                SimpAttributesContextHolder.setAttributes(scope);
-            }
+            ApplicationCode.run(
+                    () -> handler.afterConnectionClosed(socket, CloseStatus.POLICY_VIOLATION),
+                    failure -> log.warn("A WebSocket handler failed at the end of a session", failure));
+            SimpAttributesContextHolder.setAttributes(scope);
         }
 
         void close() {

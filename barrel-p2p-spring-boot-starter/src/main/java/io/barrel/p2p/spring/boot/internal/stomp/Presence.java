@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.spring.boot.stomp.UserOffline;
 import io.barrel.p2p.spring.boot.stomp.UserOnline;
 import java.util.Iterator;
@@ -48,7 +49,8 @@ final class Presence {
     /** To be called periodically, by one thread at a time. */
     void publish() {
         Iterator<String> changed = users.replication.changedUsers.iterator();
-        while (begun && !paused && changed.hasNext()) {
+        // If a listener leaves an interrupt flag, the poller clears it before the next call.
+        while (begun && !paused && !Thread.currentThread().isInterrupted() && changed.hasNext()) {
             String user = changed.next();
             changed.remove(); // before the look-up, so that a later change is not missed
             boolean listed = users.getUser(user) != null;
@@ -61,11 +63,9 @@ final class Presence {
     }
 
     private void announce(Object event) {
-        try {
-            events.publishEvent(event);
-        } catch (RuntimeException e) {
-            LoggerFactory.getLogger(StompBridge.LOGGER)
-                    .error("A listener to {} failed", event.getClass().getSimpleName(), e);
-        }
+        ApplicationCode.run(
+                () -> events.publishEvent(event),
+                failure -> LoggerFactory.getLogger(StompBridge.LOGGER)
+                        .error("A listener to {} failed", event.getClass().getSimpleName(), failure));
     }
 }

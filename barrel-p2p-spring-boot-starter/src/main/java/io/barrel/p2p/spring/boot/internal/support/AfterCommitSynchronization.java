@@ -1,6 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -17,7 +19,7 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
     private final String what;
     private final Supplier<CompletionStage<T>> action;
     private final Transactions transactions;
-    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final CompletableFuture<T> result = new NodeFuture<>();
 
     /** Savepoints that were created after this was registered. A rollback to one of them does not cancel the action. */
     private final Set<Object> laterSavepoints = Collections.newSetFromMap(new IdentityHashMap<>(2));
@@ -71,14 +73,11 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
     }
 
     private void begin() {
-        CompletionStage<T> begun;
-        try {
-            begun = action.get();
-        } catch (RuntimeException e) {
+        CompletionStage<T> begun = ApplicationCode.call(action::get, failure -> {
             // The node reports a stage that fails, but not all that is thrown.
-            transactions.report("The transaction was committed, but this node could not " + what, e);
-            begun = CompletableFuture.failedStage(e);
-        }
+            transactions.report("The transaction was committed, but this node could not " + what, failure);
+            return CompletableFuture.failedStage(failure);
+        });
         Futures.relay(begun, result);
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
+import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.internal.base.text.Redaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ConversionFailures {
 
     /** The failure as it may be logged: see {@link Redaction#of(Throwable)}. */
     public static Throwable redact(Throwable failure) {
-        return Redaction.of(failure, ConversionFailures::details);
+        return Redaction.of(Throwables.printable(failure), ConversionFailures::details);
     }
 
     private static String details(Throwable failure) {
