@@ -103,7 +103,8 @@ public final class RunningTask {
     @Nullable
     Call call() {
         long number = steps.get();
-        CallSite at = site;
-        return (number & 1) == 1 && at != null ? new Call(this, number, at) : null;
+        // A multicaster of the application may call its listeners directly.
+        CallSite at = (number & 1) == 1 ? site : multicastSite;
+        return at == null ? null : new Call(this, number, at);
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +57,17 @@ public final class Throwables {
     private static Throwable substitute(Throwable failure, int causes) {
         String type = failure.getClass().getName();
         String text = orElse(() -> Objects.requireNonNull(failure.toString()), type + " (its message cannot be read)");
-        Throwable cause = causes == 0 ? null : Throwables.<@Nullable Throwable>orElse(failure::getCause, null);
-        Substitute substitute = new Substitute(
-                failure, text, cause == null || isPrintable(cause) ? cause : substitute(cause, causes - 1));
+        Throwable cause = orElse(() -> Optional.ofNullable(failure.getCause()), Optional.<Throwable>empty())
+                .filter(any -> causes > 0)
+                .map(next -> isPrintable(next) ? next : substitute(next, causes - 1))
+                .orElse(null);
+        Substitute substitute = new Substitute(failure, text, cause);
         substitute.setStackTrace(orElse(() -> List.of(failure.getStackTrace()), List.<StackTraceElement>of())
                 .toArray(StackTraceElement[]::new));
         return substitute;
     }
 
-    private static <T extends @Nullable Object> T orElse(Supplier<T> method, T fallback) {
+    private static <T> T orElse(Supplier<T> method, T fallback) {
         try {
             return method.get();
         } catch (Throwable e) {

@@ -184,14 +184,18 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     <K, V> Subscription listen(
             MapClient<K, V> map, MapListenerDispatcher.@Nullable OneKey<K> only, MapListener<K, V> listener) {
-        MapListenerDispatcher<K, V> listening =
-                new MapListenerDispatcher<>(map, only, listener, executor, retries::schedule);
+        MapListenerDispatcher<K, V> listening = new MapListenerDispatcher<>(map, only, listener, executor, this::retry);
         listeners.add(listening);
         running().ifPresent(view -> listening.notifyOf(view.keys(map.name())));
         return () -> {
             listeners.remove(listening);
             listening.close();
         };
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
+    private void retry(Runnable task, long millis) {
+        retries.schedule(task, millis);
     }
 
     @Override
