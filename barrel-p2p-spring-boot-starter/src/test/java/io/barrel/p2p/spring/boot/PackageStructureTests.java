@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,12 +79,14 @@ class PackageStructureTests {
     }
 
     @Test
-    void stompBridgeUsesOnlyTheDocumentedApiExceptForProblems() throws IOException {
+    void stompBridgeUsesOnlyTheDocumentedApiExceptForProblemsAndApplicationCode() throws IOException {
         assertThat(dependencies.get("internal.stomp")).containsExactly("stomp");
         try (Stream<Path> files = Files.list(SOURCES.resolve("internal/stomp"))) {
             assertThat(files)
                     .filteredOn(file -> !file.endsWith("StompProblems.java"))
-                    .allSatisfy(file -> assertThat(file).content().doesNotContain("p2p.internal."));
+                    .allSatisfy(file -> assertThat(Files.readString(file).replace(ApplicationCode.class.getName(), ""))
+                            .as("%s", file)
+                            .doesNotContain("p2p.internal."));
         }
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * a fault of the node, and is not caught.
  *
  * <p>An outermost call in a task of an {@link ApplicationExecutor} leaves no interrupt flag behind, unless that
- * executor is shut down. The flag of any other thread, or of an enclosing call, is never cleared. Stateless; any thread.
+ * executor is shut down. The flag of any other thread, or of an enclosing call, is never cleared. Any thread.
  */
 public final class ApplicationCode {
 

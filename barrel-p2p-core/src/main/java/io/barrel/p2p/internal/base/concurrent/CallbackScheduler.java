@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A callback that has finished waiting, and the completions that one waits for, go first. If they get no turn for a
  * second, the running callbacks may be blocked on a lock or a connection that a waiting one holds. They then exceed the
- * limit, until no callback waits any more.
+ * limit, until they have not needed to for a minute.
  *
  * <p>Any thread may call it. Its lock guards the queues and the counts, and is not held during a callback.
  */
@@ -39,6 +39,9 @@ public final class CallbackScheduler {
 
     private static final long POLL_MILLIS = 5;
     private static final long CHECK_MILLIS = 1_000;
+
+    /** For how many checks a stall lifts the limit, because the next callbacks would stall in the same way. */
+    private static final int STALL_CHECKS = 60;
 
     private final ExecutorService executor;
     private final Timer poll;
@@ -62,7 +65,9 @@ public final class CallbackScheduler {
     /** Whether a waiting callback has got its turn or its completion since the last check, or needed neither then. */
     private boolean progress = true;
 
-    private boolean stalled;
+    /** For how many more checks waiting callbacks may exceed the limit. */
+    private int lifted;
+
     private volatile boolean yielding;
 
     /**
@@ -156,18 +161,26 @@ public final class CallbackScheduler {
 
     /** The batch with which another worker may run; null if there is none. */
     private @Nullable CompletionBatch take() {
-        boolean mayContinue = running() < LIMIT || stalled;
         if (resuming > 0) {
-            if (mayContinue) {
+            if (mayContinue()) {
                 mayResume.signal();
             }
             return null;
         }
-        if (mayContinue && !awaited.isEmpty() && workers.size() < MAX_THREADS) {
+        if (!awaited.isEmpty() && workers.size() < MAX_THREADS && mayContinue()) {
             progress = true;
             return awaited.poll();
         }
         return running() + Math.max(0, waiting - MAX_WAITING) < LIMIT ? queued.poll() : null;
+    }
+
+    /** Whether a waiting callback may get its turn or its completion. Beyond the limit, that prolongs the lifting. */
+    private boolean mayContinue() {
+        if (running() < LIMIT) {
+            return true;
+        }
+        lifted = lifted > 0 ? STALL_CHECKS : 0;
+        return lifted > 0;
     }
 
     private int running() {
@@ -248,7 +261,7 @@ public final class CallbackScheduler {
                     awaitTurn();
                 }
                 callback.waiting = false;
-                stalled &= --waiting > 0;
+                waiting--;
             }
         });
     }
@@ -257,7 +270,7 @@ public final class CallbackScheduler {
     private void awaitTurn() {
         resuming++;
         try {
-            while (running() >= LIMIT && !stalled && !executor.isShutdown()) {
+            while (!mayContinue() && !executor.isShutdown()) {
                 yielding = true;
                 boolean unusedSignalled = mayResume.await(CHECK_MILLIS, TimeUnit.MILLISECONDS);
             }
@@ -299,7 +312,7 @@ public final class CallbackScheduler {
                 }
                 worker.checkedBatch = worker.batch;
             }
-            stalled |= isAnyHeldUp() && !progress && waiting > 0;
+            lifted = isAnyHeldUp() && !progress ? STALL_CHECKS : Math.max(0, lifted - 1);
             progress = !isAnyHeldUp();
         });
     }

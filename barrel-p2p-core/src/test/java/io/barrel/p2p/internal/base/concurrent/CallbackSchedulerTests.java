@@ -115,13 +115,13 @@ class CallbackSchedulerTests {
     void callbackThatWaitsWithALockGoesOnWhileOthersAreBlockedOnThatLock() {
         Semaphore lock = new Semaphore(1);
 
-        run(10, 10, () -> {
+        run(10, 100, () -> {
             lock.acquireUninterruptibly();
             call().join();
             lock.release();
         });
 
-        awaitCount(ended, 100);
+        awaitCount(ended, 1_000);
     }
 
     @Test
