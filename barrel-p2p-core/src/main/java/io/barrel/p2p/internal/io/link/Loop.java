@@ -28,7 +28,8 @@ public interface Loop extends Executor {
     Cancellable schedule(Runnable task, long delayMillis);
 
     /**
-     * A future the application may wait for, also in a callback. On a loop with virtual time, waiting for it advances the time.
+     * A future the application may wait for, also in a callback. On a loop with virtual time, waiting for it
+     * advances the time.
      *
      * @param future completed because of this loop
      */
