@@ -27,9 +27,9 @@ class WaitingCallbackTests {
         try (InMemoryCluster cluster = TestCluster.builder(2).seed(1).inMemory()) {
             ReplicatedMap<String, String> map = map(cluster);
 
-            afterReplies(cluster, 20, i -> join(map.put("key" + i, "value"))).join();
+            afterReplies(cluster, 300, i -> join(map.put("key" + i, "value"))).join();
 
-            assertThat(map.size()).isEqualTo(20);
+            assertThat(map.size()).isEqualTo(300);
         }
     }
 

@@ -6,24 +6,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stages that one completion runs on a thread of a {@link CallbackScheduler}. It owns the calls of the node that
- * they make. It is created only when they make one or wait, and the scheduler's lock guards its mutable fields.
+ * they make, and is created only when they make one or wait. The scheduler's lock guards its state and completions, and
+ * its own monitor the converted futures.
  */
 public final class Callback {
 
-    final CallbackWorker worker;
+    enum State {
+        RUNNING,
+        /** In {@code join} or {@code get} of a {@link NodeFuture}. */
+        WAITING,
+        /** In a plain future that depends on a {@link NodeFuture}, as far as the last poll could tell. */
+        WAITING_INDIRECTLY
+    }
 
-    /** The callback that owns the completed call. It may wait for a stage that this one composes. */
-    private final @Nullable Callback parent;
+    /** A future for which {@code toCompletableFuture()} was called, and its number of dependent stages then. */
+    private record Converted(NodeFuture<?> future, int dependents) {}
+
+    final CallbackWorker worker;
 
     /** The completions of its calls that were queued while it did not wait. */
     final Queue<CompletionBatch> completions = new ArrayDeque<>(0);
 
-    boolean waiting;
+    State state = State.RUNNING;
 
-    /** Whether it may wait for a future of the node within a plain {@code CompletableFuture}. */
-    volatile boolean converted;
+    private final Queue<Converted> converted = new ArrayDeque<>(0);
 
-    volatile boolean returned;
+    /** The callback that owns the completed call. It may wait for a stage that this one composes. */
+    private volatile @Nullable Callback parent;
+
+    private volatile boolean returned;
 
     Callback(CallbackWorker worker, @Nullable Callback parent) {
         this.worker = worker;
@@ -37,26 +48,44 @@ public final class Callback {
 
     /** The owner of a call, or else its nearest ancestor, that has not returned; null if there is none. Any thread. */
     public static @Nullable Callback running(@Nullable Callback owner) {
-        return owner == null || !owner.returned ? owner : running(owner.parent);
-    }
-
-    void onConverted() {
-        if (!converted) {
-            converted = true;
-            worker.scheduler.pollSoon();
+        Callback next = owner;
+        while (next != null && next.returned) {
+            next = next.parent;
         }
+        return next;
     }
 
-    /** False if it waits already. */
-    boolean beginWait() {
-        if (!worker.scheduler.beginWait(this)) {
-            return false;
+    void onReturned() {
+        // Otherwise a pipeline of callbacks would retain all its ancestors.
+        parent = running(parent);
+        returned = true;
+    }
+
+    /** This callback, or its parent, may be about to wait for that future within a plain one. */
+    void onConverted(NodeFuture<?> future) {
+        Converted added = new Converted(future, future.getNumberOfDependents());
+        add(added);
+        Callback owner = running(parent);
+        if (owner != null) {
+            owner.add(added);
         }
-        converted = false;
-        return true;
+        worker.scheduler.pollSoon();
     }
 
-    void endWait(boolean mayBlock) {
-        worker.scheduler.endWait(this, mayBlock);
+    private synchronized void add(Converted added) {
+        while (!converted.isEmpty() && converted.element().future().isDone()) {
+            converted.remove();
+        }
+        converted.add(added);
+    }
+
+    /** Whether a future that it has converted is not complete. */
+    synchronized boolean hasConverted() {
+        return converted.stream().anyMatch(each -> !each.future().isDone());
+    }
+
+    /** Whether such a future has since got a dependent stage, as from {@code allOf}. */
+    synchronized boolean hasCombined() {
+        return converted.stream().anyMatch(each -> each.future().getNumberOfDependents() > each.dependents());
     }
 }

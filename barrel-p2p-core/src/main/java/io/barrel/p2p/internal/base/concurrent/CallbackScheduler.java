@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.base.concurrent;
 
+import io.barrel.p2p.internal.base.concurrent.Callback.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,7 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Completes futures, whose dependent stages are callbacks of the application. At most {@link #LIMIT} callbacks run at
  * once. One that waits for a {@link NodeFuture} does not count meanwhile, and the rest of its batch goes on.
  *
- * <p>A callback that has finished waiting, and the completions that one waits for, go first. If they get no turn for a
- * second, the running callbacks may be blocked on a lock or a connection that a waiting one holds. They then exceed the
- * limit, until they have not needed to for a minute.
+ * <p>A callback that has finished waiting, and the completions that one waits for, go first. The running callbacks may
+ * be blocked on a lock or a connection that it holds. So it exceeds the limit if they all wait for locks, and each
+ * second in which nothing moves adds a turn for such callbacks.
  *
  * <p>Any thread may call it. Its lock guards the queues and the counts, and is not held during a callback.
  */
@@ -40,14 +40,17 @@ public final class CallbackScheduler {
     private static final long POLL_MILLIS = 5;
     private static final long CHECK_MILLIS = 1_000;
 
-    /** For how many checks a stall lifts the limit, because the next callbacks would stall in the same way. */
-    private static final int STALL_CHECKS = 60;
+    /** For how many checks an unused extra turn is kept, because the next callbacks would stall in the same way. */
+    private static final int EXTRA_CHECKS = 60;
+
+    /** In place of {@link #MAX_WAITING} in a simulation, where the waits nest on one stack. */
+    private static final int MAX_NESTED = 32;
 
     private final ExecutorService executor;
     private final Timer poll;
     private final Timer check;
 
-    private final Lock lock = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayResume = lock.newCondition();
     private final Deque<CompletionBatch> queued = new ArrayDeque<>();
 
@@ -65,9 +68,13 @@ public final class CallbackScheduler {
     /** Whether a waiting callback has got its turn or its completion since the last check, or needed neither then. */
     private boolean progress = true;
 
-    /** For how many more checks waiting callbacks may exceed the limit. */
-    private int lifted;
+    /** The turns that stalls have added. */
+    private int extra;
 
+    /** How many checks ago the last of them was added or used. */
+    private int extraIdle;
+
+    private volatile int maxWaiting = MAX_WAITING;
     private volatile boolean yielding;
 
     /**
@@ -101,7 +108,7 @@ public final class CallbackScheduler {
     private void enqueue(CompletionBatch batch) {
         Callback owner = batch.owner;
         locked(() -> {
-            if (owner != null && owner.waiting) {
+            if (owner != null && owner.state != State.RUNNING) {
                 awaited.add(batch);
                 return;
             }
@@ -115,16 +122,14 @@ public final class CallbackScheduler {
         });
     }
 
-    /** Runs the completions that are left on this thread. To be called after the executor's shutdown. */
+    /** Runs the batches that no running worker has on this thread. To be called after the executor's shutdown. */
     public void finish() {
         List<CompletionBatch> left = new ArrayList<>();
         lock.lock();
         try {
             left.addAll(awaited);
-            workers.forEach(worker -> left.add(worker.batch));
             left.addAll(queued);
-            awaited.clear();
-            queued.clear();
+            workers.stream().filter(CallbackScheduler::counts).forEach(worker -> left.removeIf(worker.batch::equals));
         } finally {
             lock.unlock();
         }
@@ -153,6 +158,9 @@ public final class CallbackScheduler {
             if (!workers.isEmpty()) {
                 check.start();
             }
+            if (isAnyHeldUp()) {
+                pollSoon();
+            }
         } finally {
             lock.unlock();
         }
@@ -171,16 +179,24 @@ public final class CallbackScheduler {
             progress = true;
             return awaited.poll();
         }
-        return running() + Math.max(0, waiting - MAX_WAITING) < LIMIT ? queued.poll() : null;
+        return running() + Math.max(0, waiting - maxWaiting) < LIMIT ? queued.poll() : null;
     }
 
-    /** Whether a waiting callback may get its turn or its completion. Beyond the limit, that prolongs the lifting. */
+    /** Whether a waiting callback may get its turn or its completion. */
     private boolean mayContinue() {
         if (running() < LIMIT) {
             return true;
         }
-        lifted = lifted > 0 ? STALL_CHECKS : 0;
-        return lifted > 0;
+        if (running() < LIMIT + extra) {
+            extraIdle = 0;
+            return true;
+        }
+        return workers.stream().filter(CallbackScheduler::counts).allMatch(worker -> worker.isBlockedOnLock(lock));
+    }
+
+    private static boolean counts(CallbackWorker worker) {
+        Callback callback = worker.callback;
+        return callback == null || callback.state == State.RUNNING;
     }
 
     private int running() {
@@ -223,6 +239,10 @@ public final class CallbackScheduler {
                 worker.batch = next;
                 workers.add(worker);
                 goesOn.setPlain(true);
+            } else {
+                // Its callbacks' calls may outlive it, and must not retain the owners of its batches.
+                worker.batch = CompletionBatch.NONE;
+                worker.checkedBatch = null;
             }
         });
         return goesOn.getPlain();
@@ -234,36 +254,40 @@ public final class CallbackScheduler {
         }
     }
 
-    /** False if it waits already. */
+    /** False if it waits for a {@link NodeFuture} already. */
     boolean beginWait(Callback callback) {
         AtomicBoolean begun = new AtomicBoolean();
-        locked(() -> begun.setPlain(markWaiting(callback)));
+        locked(() -> {
+            begun.setPlain(callback.state != State.WAITING);
+            setState(callback, State.WAITING);
+        });
         return begun.getPlain();
-    }
-
-    private boolean markWaiting(Callback callback) {
-        if (callback.waiting) {
-            return false;
-        }
-        callback.waiting = true;
-        waiting++;
-        callback.completions.stream().filter(CompletionBatch::hasNext).forEach(awaited::add);
-        callback.completions.clear();
-        requeue(callback.worker.batch);
-        return true;
     }
 
     /** The callback counts against the limit again. If it may block, it first waits for its turn. */
     void endWait(Callback callback, boolean mayBlock) {
         locked(() -> {
-            if (callback.waiting) {
-                if (mayBlock) {
-                    awaitTurn();
-                }
-                callback.waiting = false;
-                waiting--;
+            if (mayBlock) {
+                awaitTurn();
             }
+            setState(callback, State.RUNNING);
         });
+    }
+
+    private void setState(Callback callback, State next) {
+        if (callback.state == State.RUNNING && next != State.RUNNING) {
+            waiting++;
+            callback.completions.stream().filter(CompletionBatch::hasNext).forEach(awaited::add);
+            callback.completions.clear();
+            requeue(callback.worker.batch);
+        } else if (callback.state != State.RUNNING && next == State.RUNNING) {
+            waiting--;
+        }
+        callback.state = next;
+    }
+
+    void limitNesting() {
+        maxWaiting = MAX_NESTED;
     }
 
     /** An interrupt ends the wait, and stays set. */
@@ -290,13 +314,13 @@ public final class CallbackScheduler {
     private void poll() {
         locked(() -> {
             for (CallbackWorker worker : workers) {
+                worker.polled = true;
                 Callback callback = worker.callback;
-                if (callback == null || !callback.converted || callback.waiting) {
-                    continue;
+                if (callback != null && callback.state != State.WAITING) {
+                    boolean waits = worker.isWaitingForFuture() && callback.hasCombined();
+                    setState(callback, waits ? State.WAITING_INDIRECTLY : State.RUNNING);
                 }
-                if (worker.isWaitingForFuture() && callback.converted && !callback.returned) {
-                    markWaiting(callback);
-                } else {
+                if (callback != null && (callback.hasConverted() || callback.state == State.WAITING_INDIRECTLY)) {
                     pollSoon();
                 }
             }
@@ -312,7 +336,12 @@ public final class CallbackScheduler {
                 }
                 worker.checkedBatch = worker.batch;
             }
-            lifted = isAnyHeldUp() && !progress ? STALL_CHECKS : Math.max(0, lifted - 1);
+            if (isAnyHeldUp() && !progress) {
+                extra = Math.min(MAX_THREADS, Math.max(extra, running() - LIMIT) + 1);
+                extraIdle = 0;
+            } else if (++extraIdle == EXTRA_CHECKS) {
+                extra = 0;
+            }
             progress = !isAnyHeldUp();
         });
     }
@@ -321,9 +350,8 @@ public final class CallbackScheduler {
     boolean isHoldingUpOthers(CallbackWorker worker) {
         lock.lock();
         try {
-            Callback callback = worker.callback;
-            boolean counts = callback == null || !callback.waiting || waiting > MAX_WAITING;
-            return counts && (isAnyHeldUp() || queued.stream().anyMatch(CompletionBatch::hasNext));
+            return (counts(worker) || waiting > maxWaiting)
+                    && (isAnyHeldUp() || queued.stream().anyMatch(CompletionBatch::hasNext));
         } finally {
             lock.unlock();
         }

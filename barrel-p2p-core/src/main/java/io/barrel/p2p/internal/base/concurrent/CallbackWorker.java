@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.base.concurrent;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ final class CallbackWorker implements Runnable, CallSite {
     /** The batch that it had at the scheduler's last check. Guarded by the scheduler's lock. */
     @Nullable
     CompletionBatch checkedBatch;
+
+    /** Whether a poll may have found the current callback waiting. Written before the poll reads that callback. */
+    volatile boolean polled;
 
     private volatile @Nullable Thread thread;
 
@@ -81,18 +85,31 @@ final class CallbackWorker implements Runnable, CallSite {
         Callback ended = callback;
         if (ended != null) {
             callback = null;
-            ended.returned = true;
-            if (ended.converted) {
+            ended.onReturned();
+            if (polled) {
+                polled = false;
                 scheduler.endWait(ended, false);
             }
         }
     }
 
+    /** Whether its thread waits for a monitor or a lock, other than that one. */
+    boolean isBlockedOnLock(ReentrantLock except) {
+        Thread running = thread;
+        return running != null
+                && (running.getState() == Thread.State.BLOCKED
+                        || (isParkedOn(ReentrantLock.class) && !except.hasQueuedThread(running)));
+    }
+
     /** Whether its thread waits in {@code join} or {@code get} of a {@link CompletableFuture}. */
     boolean isWaitingForFuture() {
+        return isParkedOn(CompletableFuture.class);
+    }
+
+    private boolean isParkedOn(Class<?> type) {
         Thread running = thread;
         Object blocker = running == null ? null : LockSupport.getBlocker(running);
-        return blocker != null && blocker.getClass().getNestHost() == CompletableFuture.class;
+        return blocker != null && blocker.getClass().getNestHost() == type;
     }
 
     @Override

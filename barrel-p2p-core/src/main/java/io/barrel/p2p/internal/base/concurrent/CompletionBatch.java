@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Completions that one thread runs in their order. Another may take over, so each is taken by an atomic index. */
 final class CompletionBatch {
 
+    static final CompletionBatch NONE = new CompletionBatch(List.of(), null);
+
     /** The callback that may wait for these completions; null if none is known to. */
     final @Nullable Callback owner;
 

@@ -71,7 +71,7 @@ public class NodeFuture<T> extends CompletableFuture<T> {
     public CompletableFuture<T> toCompletableFuture() {
         Callback callback = callbackIfPending();
         if (callback != null) {
-            callback.onConverted();
+            callback.onConverted(this);
         }
         return this;
     }
@@ -83,7 +83,7 @@ public class NodeFuture<T> extends CompletableFuture<T> {
             await(Long.MAX_VALUE);
             return super.join();
         } finally {
-            endWait(waiting, isDone());
+            endWait(waiting, true);
         }
     }
 
@@ -94,7 +94,7 @@ public class NodeFuture<T> extends CompletableFuture<T> {
             await(Long.MAX_VALUE);
             return super.get();
         } finally {
-            endWait(waiting, isDone());
+            endWait(waiting, true);
         }
     }
 
@@ -107,7 +107,7 @@ public class NodeFuture<T> extends CompletableFuture<T> {
             await(nanos);
             return super.get(nanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
         } finally {
-            endWait(waiting, isDone());
+            endWait(waiting, true);
         }
     }
 
@@ -116,6 +116,10 @@ public class NodeFuture<T> extends CompletableFuture<T> {
 
     /** Waits for this future by advancing the time of a simulation, whose only thread must not block afterwards. */
     protected final void awaitSimulated(Runnable advanceTime) {
+        Callback callback = callbackIfPending();
+        if (callback != null) {
+            callback.worker.scheduler.limitNesting();
+        }
         Callback waiting = beginWait();
         try {
             advanceTime.run();
@@ -131,12 +135,12 @@ public class NodeFuture<T> extends CompletableFuture<T> {
     /** The callback that waits from now on; null if this thread is in none, or that waits already. */
     private @Nullable Callback beginWait() {
         Callback callback = callbackIfPending();
-        return callback != null && callback.beginWait() ? callback : null;
+        return callback != null && callback.worker.scheduler.beginWait(callback) ? callback : null;
     }
 
     private static void endWait(@Nullable Callback callback, boolean mayBlock) {
         if (callback != null) {
-            callback.endWait(mayBlock);
+            callback.worker.scheduler.endWait(callback, mayBlock);
         }
     }
 }

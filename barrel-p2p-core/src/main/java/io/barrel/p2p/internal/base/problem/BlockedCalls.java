@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -19,6 +18,9 @@ import java.util.stream.Stream;
 final class BlockedCalls implements Supplier<Stream<Problem>> {
 
     private static final long BLOCKED_MILLIS = 30_000;
+
+    /** A longer time between two polls is a pause of the process, for which no call is to blame. */
+    private static final long MAX_GAP_MILLIS = 5_000;
 
     private static final List<String> PLATFORM = List.of("java.", "jdk.", "sun.");
 
@@ -34,18 +36,24 @@ final class BlockedCalls implements Supplier<Stream<Problem>> {
             "reactor.");
 
     private final Supplier<Stream<Call>> calls;
-    private final LongSupplier clock;
+    private final ProblemTable table;
 
     private Map<Call, Long> firstSeen = Map.of();
+    private long lastPoll;
+    private long unpausedMillis;
 
-    BlockedCalls(Supplier<Stream<Call>> calls, LongSupplier clock) {
+    BlockedCalls(Supplier<Stream<Call>> calls, ProblemTable table) {
         this.calls = calls;
-        this.clock = clock;
+        this.table = table;
+        this.lastPoll = table.now() - table.skipped();
     }
 
     @Override
     public Stream<Problem> get() {
-        long now = clock.getAsLong();
+        long poll = table.now() - table.skipped();
+        unpausedMillis += Math.min(poll - lastPoll, MAX_GAP_MILLIS);
+        lastPoll = poll;
+        long now = unpausedMillis + table.skipped();
         Map<Call, Long> seen = new HashMap<>();
         calls.get().forEach(call -> seen.put(call, firstSeen.getOrDefault(call, now)));
         firstSeen = seen;

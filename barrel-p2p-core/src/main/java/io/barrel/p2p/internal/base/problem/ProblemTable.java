@@ -75,6 +75,10 @@ final class ProblemTable {
         return millis.getAsLong() + skippedMillis;
     }
 
+    synchronized long skipped() {
+        return skippedMillis;
+    }
+
     synchronized void skip(long time) {
         skippedMillis += time;
     }

@@ -119,7 +119,7 @@ public final class Problems {
 
     /** Adds the check for those of these calls that have long held up others. */
     public void checkBlocked(Supplier<Stream<RunningTask.Call>> calls) {
-        check(new BlockedCalls(calls, table::now));
+        check(new BlockedCalls(calls, table));
     }
 
     /** Runs the checks that are due. Not on the loop. */

@@ -4,6 +4,7 @@ import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +79,7 @@ class CallbackSchedulerTests {
         CompletableFuture<String> other = new CompletableFuture<>();
 
         run(10, 2, () -> {
-            CompletableFuture<String> unusedSent = call();
+            CompletableFuture<String> unusedSent = new NodeFuture<String>().toCompletableFuture();
             other.join();
         });
 
@@ -122,6 +123,69 @@ class CallbackSchedulerTests {
         });
 
         awaitCount(ended, 1_000);
+    }
+
+    @Test
+    void callbackThatWaitsWithAMonitorNeedsNoStall() {
+        checking = false;
+        Object monitor = new Object();
+
+        run(10, 10, () -> {
+            synchronized (monitor) {
+                call().join();
+            }
+        });
+
+        awaitCount(ended, 100);
+    }
+
+    @Test
+    void callbacksMayWaitForAnotherCallBeforeAllOf() {
+        NodeFuture<String> late = new NodeFuture<>();
+
+        run(1, 8, () -> {
+            CompletableFuture<Integer> converted =
+                    late.thenApply(String::length).toCompletableFuture();
+            call().join();
+            gate.release();
+            CompletableFuture.allOf(converted).join();
+        });
+
+        await().atMost(AWAIT_TIMEOUT).until(() -> gate.availablePermits() == 8);
+        late.complete("yes");
+        awaitCount(ended, 8);
+    }
+
+    @Test
+    void pipelineDoesNotRetainTheCallbacksThatHaveReturned() {
+        CallbackWorker worker = new CallbackWorker(scheduler, CompletionBatch.NONE);
+        Callback last = new Callback(worker, null);
+        WeakReference<Callback> first = new WeakReference<>(last);
+        for (int i = 0; i < 3; i++) {
+            Callback next = new Callback(worker, last);
+            last.onReturned();
+            last = next;
+        }
+
+        await().atMost(AWAIT_TIMEOUT).until(() -> {
+            System.gc();
+            return first.get() == null;
+        });
+        assertThat(Callback.running(last)).isSameAs(last);
+    }
+
+    @Test
+    void stopLeavesABatchToTheWorkerThatHasIt() {
+        checking = false;
+        run(1, 10, gate::acquireUninterruptibly);
+        awaitCount(begun, 1);
+
+        threads.shutdown();
+        scheduler.finish();
+
+        assertThat(begun).hasValue(1);
+        gate.release(10);
+        awaitCount(ended, 10);
     }
 
     @Test
