@@ -61,12 +61,12 @@ public final class Callback {
         returned = true;
     }
 
-    /** This callback, or its parent, may be about to wait for that future within a plain one. */
+    /** It may be about to wait for that future within a plain one. So may a parent that composes such futures. */
     void onConverted(NodeFuture<?> future) {
         Converted added = new Converted(future, future.getNumberOfDependents());
         add(added);
         Callback owner = running(parent);
-        if (owner != null) {
+        if (owner != null && owner.hasEverConverted()) {
             owner.add(added);
         }
         worker.scheduler.pollSoon();
@@ -77,6 +77,10 @@ public final class Callback {
             converted.remove();
         }
         converted.add(added);
+    }
+
+    private synchronized boolean hasEverConverted() {
+        return !converted.isEmpty();
     }
 
     /** Whether a future that it has converted is not complete. */

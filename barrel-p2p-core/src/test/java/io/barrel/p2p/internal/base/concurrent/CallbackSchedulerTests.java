@@ -75,6 +75,19 @@ class CallbackSchedulerTests {
     }
 
     @Test
+    void callbacksMayWaitForCallsThatAPlainFutureComposes() {
+        run(
+                10,
+                2,
+                () -> CompletableFuture.completedFuture("start")
+                        .thenCompose(start -> call())
+                        .thenCompose(first -> call())
+                        .join());
+
+        awaitCount(ended, 20);
+    }
+
+    @Test
     void callbacksThatWaitForAnotherFutureKeepTheLimit() {
         CompletableFuture<String> other = new CompletableFuture<>();
 
