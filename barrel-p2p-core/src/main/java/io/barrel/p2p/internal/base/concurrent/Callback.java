@@ -15,6 +15,8 @@ public final class Callback {
         RUNNING,
         /** In {@code join} or {@code get} of a {@link NodeFuture}. */
         WAITING,
+        /** As {@link #WAITING_INDIRECTLY}, but not for long yet. It gets its completions, and still holds others back. */
+        WAITING_BRIEFLY,
         /** In a plain future that depends on a {@link NodeFuture}, as far as the last poll could tell. */
         WAITING_INDIRECTLY
     }
@@ -28,6 +30,9 @@ public final class Callback {
     final Queue<CompletionBatch> completions = new ArrayDeque<>(0);
 
     State state = State.RUNNING;
+
+    /** How many polls in a row have found it waiting. */
+    int polls;
 
     private final Queue<Converted> converted = new ArrayDeque<>(0);
 

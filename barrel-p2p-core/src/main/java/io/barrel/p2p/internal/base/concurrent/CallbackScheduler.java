@@ -40,6 +40,9 @@ public final class CallbackScheduler {
     private static final long POLL_MILLIS = 5;
     private static final long CHECK_MILLIS = 1_000;
 
+    /** A poll can be wrong. So a callback gives its turn to another only when so many polls have found it waiting. */
+    private static final int BRIEF_POLLS = 20;
+
     /** For how many checks an unused extra turn is kept, because the next callbacks would stall in the same way. */
     private static final int EXTRA_CHECKS = 60;
 
@@ -61,6 +64,9 @@ public final class CallbackScheduler {
 
     /** How many of the workers wait, including those that are {@link #resuming}. */
     private int waiting;
+
+    /** How many of those are {@link State#WAITING_BRIEFLY}. */
+    private int brief;
 
     /** How many callbacks have finished waiting, and wait for their turn. */
     private int resuming;
@@ -85,7 +91,7 @@ public final class CallbackScheduler {
      */
     public CallbackScheduler(ExecutorService executor, ObjLongConsumer<Runnable> timer) {
         this.executor = executor;
-        this.poll = new Timer(timer, POLL_MILLIS, this::poll);
+        this.poll = new Timer(timer, POLL_MILLIS, this::pollAll);
         this.check = new Timer(timer, CHECK_MILLIS, this::check);
     }
 
@@ -179,7 +185,7 @@ public final class CallbackScheduler {
             progress = true;
             return awaited.poll();
         }
-        return running() + Math.max(0, waiting - maxWaiting) < LIMIT ? queued.poll() : null;
+        return running() + brief + Math.max(0, waiting - brief - maxWaiting) < LIMIT ? queued.poll() : null;
     }
 
     /** Whether a waiting callback may get its turn or its completion. */
@@ -271,6 +277,9 @@ public final class CallbackScheduler {
                 awaitTurn();
             }
             setState(callback, State.RUNNING);
+            if (callback.hasConverted()) {
+                pollSoon();
+            }
         });
     }
 
@@ -283,6 +292,7 @@ public final class CallbackScheduler {
         } else if (callback.state != State.RUNNING && next == State.RUNNING) {
             waiting--;
         }
+        brief += (next == State.WAITING_BRIEFLY ? 1 : 0) - (callback.state == State.WAITING_BRIEFLY ? 1 : 0);
         callback.state = next;
     }
 
@@ -311,20 +321,26 @@ public final class CallbackScheduler {
     }
 
     /** Finds the callbacks that wait in {@code allOf} or the like, of which no {@link NodeFuture} learns. */
-    private void poll() {
+    private void pollAll() {
         locked(() -> {
             for (CallbackWorker worker : workers) {
                 worker.polled = true;
                 Callback callback = worker.callback;
                 if (callback != null && callback.state != State.WAITING) {
-                    boolean waits = worker.isWaitingForFuture() && callback.hasCombined();
-                    setState(callback, waits ? State.WAITING_INDIRECTLY : State.RUNNING);
-                }
-                if (callback != null && (callback.hasConverted() || callback.state == State.WAITING_INDIRECTLY)) {
-                    pollSoon();
+                    poll(callback);
                 }
             }
         });
+    }
+
+    private void poll(Callback callback) {
+        boolean waits = callback.worker.isWaitingForFuture() && callback.hasCombined();
+        callback.polls = waits ? Math.min(BRIEF_POLLS, callback.polls + 1) : 0;
+        State indirect = callback.polls < BRIEF_POLLS ? State.WAITING_BRIEFLY : State.WAITING_INDIRECTLY;
+        setState(callback, waits ? indirect : State.RUNNING);
+        if (waits || callback.hasConverted()) {
+            pollSoon();
+        }
     }
 
     /** Lets another worker join a batch that takes long, and detects a stall. */

@@ -14,8 +14,7 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -175,35 +174,55 @@ final class OneWayBatch extends LoopTask {
     /** Completes the next messages that the same callback, or none, may wait for. */
     private void completeChunk(OneWayMessage from, Consumer<OneWayMessage> completion) {
         Callback owner = from.owner();
-        Chunk chunk = new Chunk();
-        List<Runnable> completions = new ArrayList<>(Math.min(count, CompletionBatcher.BATCH) + 1);
-        // First, so that the senders of these messages may send the next ones at once.
-        completions.add(chunk);
+        int length = 0;
+        int size = 0;
         OneWayMessage next = from;
         do {
-            next.setCompletion(completion);
-            completions.add(next);
-            chunk.messages++;
-            chunk.size += next.size;
+            length++;
+            size += next.size;
             next = next.next();
-        } while (next != null && chunk.messages < CompletionBatcher.BATCH && next.owner() == owner);
-        if (count > 1 || !from.tryHandOff(() -> completions.forEach(Runnable::run))) {
-            complete(completions, owner);
+        } while (next != null && length < CompletionBatcher.BATCH && next.owner() == owner);
+        Chunk chunk = new Chunk(from, length, size, completion);
+        if (count > 1 || !from.tryHandOff(chunk)) {
+            complete(Collections.nCopies(length, chunk), owner);
         }
         // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
         first = next;
-        count -= chunk.messages;
+        count -= length;
     }
 
-    /** Releases the permits of messages that are completed together. */
+    /** Completes the next of its messages each time that it runs, which saves a task for each. Any thread. */
     private final class Chunk implements Runnable {
 
-        private int messages;
-        private int size;
+        private final OneWayMessage head;
+        private final int length;
+        private final int size;
+        private final Consumer<OneWayMessage> completion;
+
+        /** Guarded by this. */
+        private @Nullable OneWayMessage next;
+
+        Chunk(OneWayMessage head, int length, int size, Consumer<OneWayMessage> completion) {
+            this.head = head;
+            this.length = length;
+            this.size = size;
+            this.completion = completion;
+            this.next = head;
+        }
 
         @Override
         public void run() {
-            limit.release(messages, size);
+            completion.accept(take());
+        }
+
+        private synchronized OneWayMessage take() {
+            OneWayMessage taken = Objects.requireNonNull(next);
+            if (taken == head) {
+                // Released first, so that the senders of these messages may send the next ones at once.
+                limit.release(length, size);
+            }
+            next = taken.unlink();
+            return taken;
         }
     }
 

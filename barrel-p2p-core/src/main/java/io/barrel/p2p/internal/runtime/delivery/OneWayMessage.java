@@ -3,11 +3,10 @@ package io.barrel.p2p.internal.runtime.delivery;
 import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A small one-way message in a batch, and the future that completes on its delivery. */
-final class OneWayMessage extends HandoffFuture<ByteBuffer> implements Runnable {
+final class OneWayMessage extends HandoffFuture<ByteBuffer> {
 
     /** Its charge against the limits, in bytes. */
     final int size;
@@ -18,11 +17,8 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> implements Runnable 
     /** The total length of the payloads up to and including this message's. */
     final int bytes;
 
-    /** The callback that has sent it, until it is complete; null if none has. */
+    /** The callback that has sent it, until it is unlinked; null if none has. */
     private @Nullable Callback owner = Callback.current();
-
-    /** What {@link #run} does; null before and after. */
-    private @Nullable Consumer<OneWayMessage> completion;
 
     /** The previous message of the batch until the loop seals it; then the next one. */
     private @Nullable OneWayMessage link;
@@ -61,33 +57,18 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> implements Runnable 
         return link;
     }
 
-    /** As {@link #next}, and drops the reference, because the application may retain this future. */
-    @Nullable
-    OneWayMessage unlink() {
-        OneWayMessage next = link;
-        link = null;
-        return next;
-    }
-
     /** The callback that may wait for it; null if there is none. */
     @Nullable
     Callback owner() {
         return Callback.running(owner);
     }
 
-    void setCompletion(Consumer<OneWayMessage> newCompletion) {
-        completion = newCompletion;
-    }
-
-    /** Completes it as it was told. The message is its own task, which saves an object for each. */
-    @Override
-    public void run() {
-        Consumer<OneWayMessage> pending = completion;
-        completion = null;
-        owner = null;
+    /** As {@link #next}, and drops the references, because the application may retain this future. */
+    @Nullable
+    OneWayMessage unlink() {
+        OneWayMessage next = link;
         link = null;
-        if (pending != null) {
-            pending.accept(this);
-        }
+        owner = null;
+        return next;
     }
 }
