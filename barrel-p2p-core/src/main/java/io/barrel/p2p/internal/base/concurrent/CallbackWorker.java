@@ -67,8 +67,9 @@ final class CallbackWorker implements Runnable, CallSite {
 
     private void runBatch() {
         CompletionBatch running = batch;
+        RunningTask own = RunningTask.current();
         for (Runnable completion = running.next(); completion != null; completion = running.next()) {
-            RunningTask task = RunningTask.beginCall(this);
+            RunningTask task = RunningTask.beginCall(own, this);
             try {
                 completion.run();
             } finally {

@@ -53,7 +53,16 @@ public final class RunningTask {
 
     /** The task of this thread if an outermost call begins; otherwise null. */
     static @Nullable RunningTask beginCall(@Nullable CallSite site) {
-        RunningTask task = current.get();
+        return beginCall(current(), site);
+    }
+
+    /** The task of this thread; null if it has none. */
+    static @Nullable RunningTask current() {
+        return current.get();
+    }
+
+    /** As {@link #beginCall(CallSite)}, for a caller that has looked the {@link #current} task up. */
+    static @Nullable RunningTask beginCall(@Nullable RunningTask task, @Nullable CallSite site) {
         if (task == null || task.isInCall()) {
             return null;
         }
@@ -62,7 +71,7 @@ public final class RunningTask {
         return task;
     }
 
-    /** Ends what {@link #beginCall} has returned. */
+    /** Ends what {@link #beginCall(CallSite)} has returned. */
     static void endCall(@Nullable RunningTask task) {
         if (task == null) {
             return;

@@ -199,30 +199,28 @@ final class OneWayBatch extends LoopTask {
         private final int size;
         private final Consumer<OneWayMessage> completion;
 
-        /** Guarded by this. */
-        private @Nullable OneWayMessage next;
+        private final AtomicReference<@Nullable OneWayMessage> next;
 
         Chunk(OneWayMessage head, int length, int size, Consumer<OneWayMessage> completion) {
             this.head = head;
             this.length = length;
             this.size = size;
             this.completion = completion;
-            this.next = head;
+            this.next = new AtomicReference<>(head);
         }
 
         @Override
         public void run() {
-            completion.accept(take());
-        }
-
-        private synchronized OneWayMessage take() {
-            OneWayMessage taken = Objects.requireNonNull(next);
+            OneWayMessage taken;
+            do {
+                taken = Objects.requireNonNull(next.get());
+            } while (!next.compareAndSet(taken, taken.next()));
+            taken.unlink();
             if (taken == head) {
                 // Released first, so that the senders of these messages may send the next ones at once.
                 limit.release(length, size);
             }
-            next = taken.unlink();
-            return taken;
+            completion.accept(taken);
         }
     }
 
