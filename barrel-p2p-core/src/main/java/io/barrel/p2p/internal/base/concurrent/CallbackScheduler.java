@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -96,13 +97,13 @@ public final class CallbackScheduler {
     }
 
     /**
-     * Runs completions in their order, and takes the list over. After the shutdown, this thread runs them.
+     * Runs so many completions, each once by its index. After the shutdown, this thread runs them.
      *
      * @param owner the {@linkplain Callback#running running} callback that has made their calls; null if there is none
      */
-    public void execute(List<@Nullable Runnable> completions, @Nullable Callback owner) {
+    public void execute(int size, IntConsumer completions, @Nullable Callback owner) {
         CompletionBatch batch =
-                new CompletionBatch(completions, owner != null && owner.worker.scheduler == this ? owner : null);
+                new CompletionBatch(size, completions, owner != null && owner.worker.scheduler == this ? owner : null);
         if (!executor.isShutdown()) {
             enqueue(batch);
         }
@@ -143,8 +144,8 @@ public final class CallbackScheduler {
     }
 
     private static void runHere(CompletionBatch batch) {
-        for (Runnable completion = batch.next(); completion != null; completion = batch.next()) {
-            completion.run();
+        for (int index = batch.next(); index >= 0; index = batch.next()) {
+            batch.completions.accept(index);
         }
     }
 

@@ -68,10 +68,10 @@ final class CallbackWorker implements Runnable, CallSite {
     private void runBatch() {
         CompletionBatch running = batch;
         RunningTask own = RunningTask.current();
-        for (Runnable completion = running.next(); completion != null; completion = running.next()) {
+        for (int index = running.next(); index >= 0; index = running.next()) {
             RunningTask task = RunningTask.beginCall(own, this);
             try {
-                completion.run();
+                running.completions.accept(index);
             } finally {
                 RunningTask.endCall(task);
                 endCallback();

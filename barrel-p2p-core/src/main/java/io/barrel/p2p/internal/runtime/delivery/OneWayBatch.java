@@ -14,11 +14,11 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,54 +174,34 @@ final class OneWayBatch extends LoopTask {
     /** Completes the next messages that the same callback, or none, may wait for. */
     private void completeChunk(OneWayMessage from, Consumer<OneWayMessage> completion) {
         Callback owner = from.owner();
-        int length = 0;
+        OneWayMessage[] chunk = new OneWayMessage[Math.min(count, CompletionBatcher.BATCH)];
+        int taken = 0;
         int size = 0;
         OneWayMessage next = from;
         do {
-            length++;
+            chunk[taken++] = next;
             size += next.size;
             next = next.next();
-        } while (next != null && length < CompletionBatcher.BATCH && next.owner() == owner);
-        Chunk chunk = new Chunk(from, length, size, completion);
-        if (count > 1 || !from.tryHandOff(chunk)) {
-            complete(Collections.nCopies(length, chunk), owner);
+        } while (next != null && taken < chunk.length && next.owner() == owner);
+        int length = taken;
+        int charge = size;
+        IntConsumer completions = index -> {
+            if (index == 0) {
+                // Released first, so that the senders of these messages may send the next ones at once.
+                limit.release(length, charge);
+            }
+            chunk[index].unlink();
+            completion.accept(chunk[index]);
+        };
+        Runnable alone = () -> completions.accept(0);
+        if (length > 1) {
+            completeOffLoop(length, completions, owner);
+        } else if (count > 1 || !from.tryHandOff(alone)) {
+            completeOffLoop(alone, owner);
         }
         // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
         first = next;
         count -= length;
-    }
-
-    /** Completes the next of its messages each time that it runs, which saves a task for each. Any thread. */
-    private final class Chunk implements Runnable {
-
-        private final OneWayMessage head;
-        private final int length;
-        private final int size;
-        private final Consumer<OneWayMessage> completion;
-
-        private final AtomicReference<@Nullable OneWayMessage> next;
-
-        Chunk(OneWayMessage head, int length, int size, Consumer<OneWayMessage> completion) {
-            this.head = head;
-            this.length = length;
-            this.size = size;
-            this.completion = completion;
-            this.next = new AtomicReference<>(head);
-        }
-
-        @Override
-        public void run() {
-            OneWayMessage taken;
-            do {
-                taken = Objects.requireNonNull(next.get());
-            } while (!next.compareAndSet(taken, taken.next()));
-            taken.unlink();
-            if (taken == head) {
-                // Released first, so that the senders of these messages may send the next ones at once.
-                limit.release(length, size);
-            }
-            completion.accept(taken);
-        }
     }
 
     /** The batch as one call of the messaging protocol. */

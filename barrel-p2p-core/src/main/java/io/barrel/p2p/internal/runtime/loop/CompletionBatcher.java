@@ -5,7 +5,9 @@ import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
 import io.barrel.p2p.internal.io.link.Loop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,31 +46,43 @@ public final class CompletionBatcher {
     }
 
     /**
-     * Runs completions in their order, at the end of the current batch at the latest. Any thread.
+     * Runs a completion, at the end of the current batch at the latest. Any thread.
      *
-     * @param owner the callback that has made their calls. While it may wait for them, they share no batch with others.
+     * @param owner the callback that has made its call. While that may wait, its completions share no batch with others
      */
-    void add(List<Runnable> completions, @Nullable Callback owner) {
+    void add(Runnable completion, @Nullable Callback owner) {
         Callback running = Callback.running(owner);
         if (!loop.inLoop()) {
-            scheduler.execute(new ArrayList<>(completions), running);
+            scheduler.execute(1, index -> completion.run(), running);
             return;
         }
         if (running != pendingOwner) {
             flush();
         }
         pendingOwner = running;
-        pending.addAll(completions);
-        if (depth == 0 || pending.size() >= BATCH) {
+        pending.add(completion);
+        if (depth == 0 || pending.size() == BATCH) {
             flush();
         }
+    }
+
+    /** Runs so many completions by their indexes, as a batch of their own. Any thread. */
+    void addBatch(int size, IntConsumer completions, @Nullable Callback owner) {
+        if (loop.inLoop()) {
+            flush();
+        }
+        scheduler.execute(size, completions, Callback.running(owner));
     }
 
     private void flush() {
         if (!pending.isEmpty()) {
             List<@Nullable Runnable> batch = pending;
             pending = new ArrayList<>();
-            scheduler.execute(batch, pendingOwner);
+            // Removed as they run, so that a callback that waits retains no other's reply.
+            scheduler.execute(
+                    batch.size(),
+                    index -> Objects.requireNonNull(batch.set(index, null)).run(),
+                    pendingOwner);
             pendingOwner = null;
         }
     }

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.runtime.loop;
 import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -184,7 +183,7 @@ public final class LoopCall<T> extends LoopTask {
         if (task.isDirect()) {
             completion.run();
         } else if (!future.tryHandOff(completion)) {
-            complete(List.of(completion), owner);
+            completeOffLoop(completion, owner);
         }
     }
 

@@ -1,8 +1,6 @@
 package io.barrel.p2p.internal.runtime.loop;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.io.link.Loop;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -172,9 +170,8 @@ public final class LoopCallQueue {
         task.next = null;
     }
 
-    /** Completes futures on another thread, soon. */
-    void complete(List<Runnable> batch, @Nullable Callback owner) {
-        completions.add(batch, owner);
+    CompletionBatcher completions() {
+        return completions;
     }
 
     /** Fails all open requests, and those that are still to come. On the loop, or after it has ended. */

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.runtime.loop;
 
 import io.barrel.p2p.internal.base.concurrent.Callback;
-import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,13 @@ public abstract class LoopTask implements Runnable {
         return first;
     }
 
-    /** Runs completions in their order on another thread, soon. The owner is the callback that made their calls. */
-    protected final void complete(List<Runnable> completions, @Nullable Callback owner) {
-        queue.complete(completions, owner);
+    /** Completes a future on another thread, soon. The owner is the callback that has made the call. */
+    protected final void completeOffLoop(Runnable completion, @Nullable Callback owner) {
+        queue.completions().add(completion, owner);
+    }
+
+    /** As {@link #completeOffLoop(Runnable, Callback)}, for so many futures by their indexes. */
+    protected final void completeOffLoop(int futures, IntConsumer completions, @Nullable Callback owner) {
+        queue.completions().addBatch(futures, completions, owner);
     }
 }

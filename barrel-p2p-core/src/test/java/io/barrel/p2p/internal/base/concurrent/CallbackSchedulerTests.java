@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -14,7 +12,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -230,15 +227,14 @@ class CallbackSchedulerTests {
 
     private void run(int batches, int size, Runnable callback) {
         for (int batch = 0; batch < batches; batch++) {
-            List<@Nullable Runnable> completions = new ArrayList<>();
-            for (int i = 0; i < size; i++) {
-                completions.add(() -> {
-                    begun.incrementAndGet();
-                    callback.run();
-                    ended.incrementAndGet();
-                });
-            }
-            scheduler.execute(completions, null);
+            scheduler.execute(
+                    size,
+                    index -> {
+                        begun.incrementAndGet();
+                        callback.run();
+                        ended.incrementAndGet();
+                    },
+                    null);
         }
     }
 
@@ -246,8 +242,7 @@ class CallbackSchedulerTests {
     private CompletableFuture<String> call() {
         NodeFuture<String> result = new NodeFuture<>();
         Callback owner = Callback.current();
-        Runnable completion = () -> result.complete("done");
-        loop.execute(() -> scheduler.execute(new ArrayList<>(List.of(completion)), Callback.running(owner)));
+        loop.execute(() -> scheduler.execute(1, index -> result.complete("done"), Callback.running(owner)));
         return result;
     }
 
