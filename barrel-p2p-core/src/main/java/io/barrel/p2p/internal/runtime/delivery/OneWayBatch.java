@@ -31,6 +31,7 @@ final class OneWayBatch extends LoopTask {
     /** Sentinel in place of the last message once the batch is sealed. */
     private static final OneWayMessage SEALED = new OneWayMessage(null, 0, 0);
 
+    private static final OneWayMessage[] NONE = {};
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final ApplicationMessages messages;
@@ -51,10 +52,15 @@ final class OneWayBatch extends LoopTask {
      */
     private int requestedBytes;
 
-    /** The first message, from sealing until the futures are completed. */
-    private @Nullable OneWayMessage first;
+    /** The messages, from sealing until the futures are completed. */
+    private OneWayMessage[] sealed = NONE;
 
-    private int count;
+    /** The index of the first message that is neither completed nor sent alone. */
+    private int first;
+
+    /** Whether a callback has sent one of the messages. If not, the loop need not read them again. */
+    private boolean hasOwners;
+
     private int bytes;
 
     /** The call of this batch, from when the batch is sent until it has ended. */
@@ -120,7 +126,7 @@ final class OneWayBatch extends LoopTask {
         try {
             seal();
             BatchWriter written = Objects.requireNonNull(writer);
-            call = new BatchCall(written.close(count, bytes), written.pooled());
+            call = new BatchCall(written.close(sealed.length, bytes), written.pooled());
             writer = null;
             messages.submit(call);
         } catch (Error e) {
@@ -133,11 +139,17 @@ final class OneWayBatch extends LoopTask {
 
     /** No other message can be added from now on. */
     private void seal() {
-        OneWayMessage latest = last.getAndSet(SEALED);
-        if (latest != SEALED) {
-            count = latest.count;
-            bytes = latest.bytes;
-            first = latest.reverse();
+        for (OneWayMessage latest = last.get(); latest != SEALED; latest = last.get()) {
+            // Allocated first, so that no message is lost if there is no memory.
+            OneWayMessage[] all = new OneWayMessage[latest.count];
+            if (last.compareAndSet(latest, SEALED)) {
+                for (OneWayMessage cast = latest; cast != null; cast = cast.unlink()) {
+                    all[cast.count - 1] = cast;
+                    hasOwners |= cast.owner != null;
+                }
+                sealed = all;
+                bytes = latest.bytes;
+            }
         }
     }
 
@@ -159,56 +171,69 @@ final class OneWayBatch extends LoopTask {
         if (isDone()) {
             return;
         }
+        seal();
         BatchWriter unsent = writer;
         writer = null;
         if (unsent != null) {
             unsent.release();
         }
-        for (OneWayMessage from = first; from != null; from = first) {
-            completeChunk(from, completion);
+        while (first < sealed.length) {
+            // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
+            first += completeChunk(sealed, first, completion);
         }
         call = null;
+        end();
+    }
+
+    private void end() {
+        sealed = NONE;
         markDone();
     }
 
-    /** Completes the next messages that the same callback, or none, may wait for. */
-    private void completeChunk(OneWayMessage from, Consumer<OneWayMessage> completion) {
-        Callback owner = from.owner();
-        OneWayMessage[] chunk = new OneWayMessage[Math.min(count, CompletionBatcher.BATCH)];
-        int taken = 0;
-        int size = 0;
-        OneWayMessage next = from;
-        do {
-            chunk[taken++] = next;
-            size += next.size;
-            next = next.next();
-        } while (next != null && taken < chunk.length && next.owner() == owner);
-        int length = taken;
-        int charge = size;
+    /** Completes the next messages that the same callback, or none, may wait for. Returns their number. */
+    private int completeChunk(OneWayMessage[] all, int from, Consumer<OneWayMessage> completion) {
+        Callback owner = hasOwners ? Callback.running(all[from].owner) : null;
+        int length = chunkLength(from, owner);
         IntConsumer completions = index -> {
             if (index == 0) {
                 // Released first, so that the senders of these messages may send the next ones at once.
-                limit.release(length, charge);
+                release(all, from, length);
             }
-            chunk[index].unlink();
-            completion.accept(chunk[index]);
+            OneWayMessage cast = all[from + index];
+            cast.owner = null;
+            completion.accept(cast);
         };
         Runnable alone = () -> completions.accept(0);
         if (length > 1) {
             completeOffLoop(length, completions, owner);
-        } else if (count > 1 || !from.tryHandOff(alone)) {
+        } else if (all.length > 1 || !all[from].tryHandOff(alone)) {
             completeOffLoop(alone, owner);
         }
-        // Advanced only now, so that the remaining messages are still found if the hand-off ran out of memory.
-        first = next;
-        count -= length;
+        return length;
+    }
+
+    private int chunkLength(int from, @Nullable Callback owner) {
+        int max = Math.min(sealed.length - from, CompletionBatcher.BATCH);
+        int length = hasOwners ? 1 : max;
+        while (length < max && Callback.running(sealed[from + length].owner) == owner) {
+            length++;
+        }
+        return length;
+    }
+
+    private void release(OneWayMessage[] all, int from, int length) {
+        int size = 0;
+        for (int i = from; i < from + length; i++) {
+            size += all[i].size;
+        }
+        limit.release(length, size);
     }
 
     /** The batch as one call of the messaging protocol. */
     final class BatchCall extends ApplicationCall {
 
         BatchCall(ByteBuffer payload, @Nullable PooledBuffer pooled) {
-            super(to, address, payload, pooled, count, timeoutMillis);
+            super(to, address, payload, pooled, sealed.length, timeoutMillis);
         }
 
         @Override
@@ -234,15 +259,14 @@ final class OneWayBatch extends LoopTask {
 
         /** Splits the batch into single messages. On the loop. */
         void split(ByteBuffer run) {
-            for (OneWayMessage cast = first; cast != null; cast = first) {
+            while (first < sealed.length) {
                 ByteBuffer payload = Objects.requireNonNull(Batch.next(run));
                 // If there is no memory for this call, its message and all later ones fail with this batch.
-                LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, cast);
-                first = cast.unlink();
-                count--;
+                LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, sealed[first]);
+                first++;
                 requests.begin(alone);
             }
-            markDone();
+            end();
         }
     }
 }

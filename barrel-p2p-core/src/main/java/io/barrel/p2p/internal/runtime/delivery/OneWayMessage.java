@@ -17,11 +17,12 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> {
     /** The total length of the payloads up to and including this message's. */
     final int bytes;
 
-    /** The callback that has sent it, until it is unlinked; null if none has. */
-    private @Nullable Callback owner = Callback.current();
+    /** The callback that has sent it, until it is being completed; null if none has. */
+    @Nullable
+    Callback owner = Callback.current();
 
-    /** The previous message of the batch until the loop seals it; then the next one. */
-    private @Nullable OneWayMessage link;
+    /** The previous message of the batch, until the loop seals that. */
+    private @Nullable OneWayMessage previous;
 
     /**
      * A message of a batch.
@@ -31,44 +32,17 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> {
      */
     OneWayMessage(@Nullable OneWayMessage previous, int length, int size) {
         super(0);
-        this.link = previous;
+        this.previous = previous;
         this.size = size;
         this.count = previous == null ? 1 : previous.count + 1;
         this.bytes = previous == null ? length : previous.bytes + length;
     }
 
-    /** Reverses the list up to this message, and returns the first. Does not allocate. */
-    OneWayMessage reverse() {
-        OneWayMessage first = this;
-        OneWayMessage previous = link;
-        link = null;
-        while (previous != null) {
-            OneWayMessage next = previous.link;
-            previous.link = first;
-            first = previous;
-            previous = next;
-        }
-        return first;
-    }
-
-    /** The next message, once the list is reversed; null for the last. */
-    @Nullable
-    OneWayMessage next() {
-        return link;
-    }
-
-    /** The callback that may wait for it; null if there is none. */
-    @Nullable
-    Callback owner() {
-        return Callback.running(owner);
-    }
-
-    /** As {@link #next}, and drops the references, because the application may retain this future. */
+    /** Returns the previous message, and drops the reference, because the application may retain this future. */
     @Nullable
     OneWayMessage unlink() {
-        OneWayMessage next = link;
-        link = null;
-        owner = null;
-        return next;
+        OneWayMessage before = previous;
+        previous = null;
+        return before;
     }
 }
