@@ -42,14 +42,14 @@ class WaitingCallbackTests {
 
             CompletableFuture<Void> all = afterReplies(cluster, MANY, i -> {
                 join(map.put("one" + i, "value"));
-                join(map.putAll(Map.of("batch" + i, "value")));
+                join(map.putAll(Map.of("batch" + i, "value", "pair" + i, "value")));
                 join(messaging.send(cluster.node(1).name(), "echo", ByteBuffer.allocate(1)));
                 CompletableFuture.allOf(map.put("all" + i, "value").toCompletableFuture())
                         .join();
             });
 
             assertThat(all).succeedsWithin(AWAIT_TIMEOUT);
-            assertThat(map.size()).isEqualTo(3 * MANY);
+            assertThat(map.size()).isEqualTo(4 * MANY);
         }
     }
 

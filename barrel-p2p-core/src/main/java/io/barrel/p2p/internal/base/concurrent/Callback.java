@@ -15,7 +15,7 @@ public final class Callback {
         RUNNING,
         /** In {@code join} or {@code get} of a {@link NodeFuture}. */
         WAITING,
-        /** As {@link #WAITING_INDIRECTLY}, but not for long yet. It gets its completions, and still holds others back. */
+        /** As {@link #WAITING_INDIRECTLY}, but not for long. It gets its completions, and still keeps its turn. */
         WAITING_BRIEFLY,
         /** In a plain future that depends on a {@link NodeFuture}, as far as the last poll could tell. */
         WAITING_INDIRECTLY
@@ -60,9 +60,15 @@ public final class Callback {
         return next;
     }
 
+    /** Its nearest ancestor that has not returned; null if there is none. */
+    @Nullable
+    Callback ancestor() {
+        return running(parent);
+    }
+
     void onReturned() {
         // Otherwise a pipeline of callbacks would retain all its ancestors.
-        parent = running(parent);
+        parent = ancestor();
         returned = true;
     }
 
@@ -70,7 +76,7 @@ public final class Callback {
     void onConverted(NodeFuture<?> future) {
         Converted added = new Converted(future, future.getNumberOfDependents());
         add(added);
-        Callback owner = running(parent);
+        Callback owner = ancestor();
         if (owner != null && owner.hasEverConverted()) {
             owner.add(added);
         }

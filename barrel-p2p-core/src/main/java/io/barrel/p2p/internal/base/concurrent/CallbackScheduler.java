@@ -105,28 +105,25 @@ public final class CallbackScheduler {
         CompletionBatch batch =
                 new CompletionBatch(size, completions, owner != null && owner.worker.scheduler == this ? owner : null);
         if (!executor.isShutdown()) {
-            enqueue(batch);
+            locked(() -> queueOf(batch).add(batch));
         }
         if (executor.isShutdown()) {
             runHere(batch);
         }
     }
 
-    private void enqueue(CompletionBatch batch) {
-        Callback owner = batch.owner;
-        locked(() -> {
-            if (owner != null && owner.state != State.RUNNING) {
-                awaited.add(batch);
-                return;
+    /** The queue of a batch. Its owners that do not wait yet remember it, so that it goes first once they do. */
+    private Deque<CompletionBatch> queueOf(CompletionBatch batch) {
+        for (Callback owner = Callback.running(batch.owner); owner != null; owner = owner.ancestor()) {
+            if (owner.state != State.RUNNING) {
+                return awaited;
             }
-            queued.add(batch);
-            if (owner != null) {
-                owner.completions.add(batch);
-                while (!owner.completions.element().hasNext()) {
-                    owner.completions.remove();
-                }
+            while (!owner.completions.isEmpty() && !owner.completions.element().hasNext()) {
+                owner.completions.remove();
             }
-        });
+            owner.completions.add(batch);
+        }
+        return queued;
     }
 
     /** Runs the batches that no running worker has on this thread. To be called after the executor's shutdown. */
@@ -222,7 +219,7 @@ public final class CallbackScheduler {
             lock.lock();
             try {
                 workers.remove(worker);
-                (worker.batch.owner == null ? queued : awaited).addFirst(worker.batch);
+                requeue(worker.batch);
             } finally {
                 lock.unlock();
             }
@@ -256,8 +253,11 @@ public final class CallbackScheduler {
     }
 
     private void requeue(CompletionBatch batch) {
-        if (batch.hasNext() && queued.peek() != batch) {
-            queued.addFirst(batch);
+        if (batch.hasNext()) {
+            Deque<CompletionBatch> queue = queueOf(batch);
+            if (queue.peek() != batch) {
+                queue.addFirst(batch);
+            }
         }
     }
 
@@ -348,10 +348,14 @@ public final class CallbackScheduler {
     private void check() {
         locked(() -> {
             for (CallbackWorker worker : workers) {
-                if (worker.checkedBatch == worker.batch && worker.batch.hasNext() && !queued.contains(worker.batch)) {
-                    requeue(worker.batch);
+                CompletionBatch batch = worker.batch;
+                if (worker.checkedBatch == batch
+                        && batch.hasNext()
+                        && !queued.contains(batch)
+                        && !awaited.contains(batch)) {
+                    requeue(batch);
                 }
-                worker.checkedBatch = worker.batch;
+                worker.checkedBatch = batch;
             }
             if (isAnyHeldUp() && !progress) {
                 extra = Math.min(MAX_THREADS, Math.max(extra, running() - LIMIT) + 1);

@@ -61,6 +61,25 @@ class CallbackSchedulerTests {
     }
 
     @Test
+    void callbacksBeyondTheLimitStillGetTheLastResultOfABatch() {
+        run(20, 50, () -> {
+            NodeFuture<Integer> last = new NodeFuture<>();
+            Callback owner = Callback.current();
+            loop.execute(() -> scheduler.execute(
+                    5,
+                    index -> {
+                        if (index == 4) {
+                            last.complete(index);
+                        }
+                    },
+                    owner));
+            last.join();
+        });
+
+        awaitCount(ended, 1_000);
+    }
+
+    @Test
     void callbacksMayWaitInAllOf() {
         run(
                 20,
