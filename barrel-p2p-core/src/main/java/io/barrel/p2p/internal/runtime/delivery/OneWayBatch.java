@@ -139,7 +139,8 @@ final class OneWayBatch extends LoopTask {
 
     /** No other message can be added from now on. */
     private void seal() {
-        for (OneWayMessage latest = last.get(); latest != SEALED; latest = last.get()) {
+        while (last.get() != SEALED) {
+            OneWayMessage latest = Objects.requireNonNull(last.get());
             // Allocated first, so that no message is lost if there is no memory.
             OneWayMessage[] all = new OneWayMessage[latest.count];
             if (last.compareAndSet(latest, SEALED)) {
