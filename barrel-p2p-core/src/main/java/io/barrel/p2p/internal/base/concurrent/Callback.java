@@ -34,7 +34,7 @@ public final class Callback {
     /** How many polls in a row have found it waiting. */
     int polls;
 
-    private final Queue<Converted> converted = new ArrayDeque<>(0);
+    private final Queue<Converted> converted = new ArrayDeque<>(1);
 
     /** The callback that owns the completed call. It may wait for a stage that this one composes. */
     private volatile @Nullable Callback parent;

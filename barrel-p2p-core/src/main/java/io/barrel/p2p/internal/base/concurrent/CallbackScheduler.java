@@ -4,9 +4,7 @@ import io.barrel.p2p.internal.base.concurrent.Callback.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -61,13 +59,13 @@ public final class CallbackScheduler {
     /** The completions of calls whose owners wait. */
     private final Deque<CompletionBatch> awaited = new ArrayDeque<>();
 
-    private final Set<CallbackWorker> workers = new LinkedHashSet<>();
+    private final List<CallbackWorker> workers = new ArrayList<>();
 
     /** How many of the workers wait, including those that are {@link #resuming}. */
     private int waiting;
 
     /** How many of those are {@link State#WAITING_BRIEFLY}. */
-    private int brief;
+    private int waitingBriefly;
 
     /** How many callbacks have finished waiting, and wait for their turn. */
     private int resuming;
@@ -76,10 +74,10 @@ public final class CallbackScheduler {
     private boolean progress = true;
 
     /** The turns that stalls have added. */
-    private int extra;
+    private int extraTurns;
 
     /** How many checks ago the last of them was added or used. */
-    private int extraIdle;
+    private int extraTurnsAge;
 
     private volatile int maxWaiting = MAX_WAITING;
     private volatile boolean yielding;
@@ -183,7 +181,9 @@ public final class CallbackScheduler {
             progress = true;
             return awaited.poll();
         }
-        return running() + brief + Math.max(0, waiting - brief - maxWaiting) < LIMIT ? queued.poll() : null;
+        return running() + waitingBriefly + Math.max(0, waiting - waitingBriefly - maxWaiting) < LIMIT
+                ? queued.poll()
+                : null;
     }
 
     /** Whether a waiting callback may get its turn or its completion. */
@@ -191,8 +191,8 @@ public final class CallbackScheduler {
         if (running() < LIMIT) {
             return true;
         }
-        if (running() < LIMIT + extra) {
-            extraIdle = 0;
+        if (running() < LIMIT + extraTurns) {
+            extraTurnsAge = 0;
             return true;
         }
         return workers.stream().filter(CallbackScheduler::counts).allMatch(worker -> worker.isBlockedOnLock(lock));
@@ -293,7 +293,7 @@ public final class CallbackScheduler {
         } else if (callback.state != State.RUNNING && next == State.RUNNING) {
             waiting--;
         }
-        brief += (next == State.WAITING_BRIEFLY ? 1 : 0) - (callback.state == State.WAITING_BRIEFLY ? 1 : 0);
+        waitingBriefly += (next == State.WAITING_BRIEFLY ? 1 : 0) - (callback.state == State.WAITING_BRIEFLY ? 1 : 0);
         callback.state = next;
     }
 
@@ -358,10 +358,10 @@ public final class CallbackScheduler {
                 worker.checkedBatch = batch;
             }
             if (isAnyHeldUp() && !progress) {
-                extra = Math.min(MAX_THREADS, Math.max(extra, running() - LIMIT) + 1);
-                extraIdle = 0;
-            } else if (++extraIdle == EXTRA_CHECKS) {
-                extra = 0;
+                extraTurns = Math.min(MAX_THREADS, Math.max(extraTurns, running() - LIMIT) + 1);
+                extraTurnsAge = 0;
+            } else if (++extraTurnsAge == EXTRA_CHECKS) {
+                extraTurns = 0;
             }
             progress = !isAnyHeldUp();
         });

@@ -100,6 +100,12 @@ public final class RunningTask {
         }
     }
 
+    /** That of its thread, because the first identity hash code of an object costs as much as a short task. */
+    @Override
+    public int hashCode() {
+        return thread.hashCode();
+    }
+
     private boolean isInCall() {
         return (steps.getPlain() & 1) == 1;
     }
