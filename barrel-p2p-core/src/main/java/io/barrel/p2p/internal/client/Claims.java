@@ -50,7 +50,7 @@ public final class Claims implements Capability {
     private static final int MAX_CHECKS = 4;
 
     private static final CallSite CALLBACKS =
-            CallSite.of("callback:leaders", "a callback of a CompletionStage", () -> false);
+            CallSite.of("callback", "leaders", "a callback of a CompletionStage", () -> false);
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Map<String, Joined> joined = new ConcurrentHashMap<>();
@@ -287,7 +287,7 @@ public final class Claims implements Capability {
     }
 
     private static void logCallbackFailure(Throwable failure) {
-        log.atError().setCause(failure).log("A callback of a CompletionStage failed");
+        log.atError().setCause(failure).log("The completion of a CompletionStage failed");
     }
 
     @Override

@@ -31,17 +31,21 @@ public interface CallSite {
      */
     Backlog backlog(boolean saturated);
 
-    /** A site at which others wait if the executor is saturated, or {@code othersWait} says so. */
-    static CallSite of(String subject, String description, BooleanSupplier othersWait) {
+    /**
+     * A site at which others wait if the executor is saturated, or {@code othersWait} says so.
+     *
+     * @param description its {@code %s}, if it has one, stands for the name
+     */
+    static CallSite of(String kind, String name, String description, BooleanSupplier othersWait) {
         return new CallSite() {
             @Override
             public String subject() {
-                return subject;
+                return kind + ":" + name;
             }
 
             @Override
             public String description() {
-                return description;
+                return description.formatted(name);
             }
 
             @Override

@@ -30,6 +30,16 @@ public final class Futures {
         });
     }
 
+    /** Cancels the second future if the first is cancelled. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback cannot fail
+    public static void propagateCancellation(CompletableFuture<?> from, CompletableFuture<?> to) {
+        from.whenComplete((value, failure) -> {
+            if (from.isCancelled()) {
+                to.cancel(true);
+            }
+        });
+    }
+
     /** The future of a stage, for the node's own use: a {@link NodeFuture} does not take it for the start of a wait. */
     public static <T extends @Nullable Object> CompletableFuture<T> of(CompletionStage<T> stage) {
         return stage instanceof NodeFuture<T> future ? future : stage.toCompletableFuture();

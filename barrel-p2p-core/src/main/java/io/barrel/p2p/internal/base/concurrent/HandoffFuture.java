@@ -39,18 +39,13 @@ public class HandoffFuture<T> extends NodeFuture<T> {
     }
 
     /** A future for one stage of the source to complete. Cancelling it cancels the source. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback cannot fail
     public static <U> CompletableFuture<U> dependentOn(CompletionStage<?> stage) {
         CompletableFuture<?> source = Futures.of(stage);
         // Other classes of futures have their own way of waiting.
         CompletableFuture<U> result =
                 source instanceof HandoffFuture ? new HandoffFuture<>(1) : source.newIncompleteFuture();
         link(source, result);
-        result.whenComplete((value, failure) -> {
-            if (result.isCancelled()) {
-                source.cancel(true);
-            }
-        });
+        Futures.propagateCancellation(result, source);
         return result;
     }
 

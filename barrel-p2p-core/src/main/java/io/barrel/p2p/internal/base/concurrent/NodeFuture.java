@@ -21,13 +21,8 @@ public class NodeFuture<T> extends CompletableFuture<T> {
     public NodeFuture() {}
 
     /** Completes this future as another one completes, and cancels that one if this is cancelled. Returns this. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback cannot fail
     public final NodeFuture<T> follow(CompletableFuture<T> source) {
-        whenComplete((value, failure) -> {
-            if (isCancelled()) {
-                source.cancel(true);
-            }
-        });
+        Futures.propagateCancellation(this, source);
         Futures.relay(source, this);
         return this;
     }

@@ -137,9 +137,7 @@ final class EvictionDispatcher {
 
     private void dispatch(Eviction eviction, boolean moreInBatch) {
         CallSite site = CallSite.of(
-                "eviction:" + eviction.cache(),
-                "a listener to the evictions of " + eviction.cache(),
-                () -> moreInBatch || hasPending());
+                "eviction", eviction.cache(), "a listener to the evictions of %s", () -> moreInBatch || hasPending());
         subscribers.forEach(subscriber -> call(site, eviction, () -> subscriber.accept(eviction)));
         KeyHash key = eviction.key();
         for (EvictionListener listener : listeners.getOrDefault(eviction.cache(), List.of())) {

@@ -295,13 +295,16 @@ final class Subscriber {
 
     private void guarded(ApplicationCode.Action call) {
         callSince = clock.getAsLong();
-        ApplicationCode.run(
-                call,
-                failure -> log.atError()
-                        .setCause(failure)
-                        .addKeyValue("topic", topic)
-                        .log("A listener to {} failed", topic));
-        callSince = Long.MAX_VALUE;
+        try {
+            ApplicationCode.run(
+                    call,
+                    failure -> log.atError()
+                            .setCause(failure)
+                            .addKeyValue("topic", topic)
+                            .log("A listener to {} failed", topic));
+        } finally {
+            callSince = Long.MAX_VALUE;
+        }
     }
 
     /** The problem of a call that has held up another broadcast for long. A long call alone is none. */

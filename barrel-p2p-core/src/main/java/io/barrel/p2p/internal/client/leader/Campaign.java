@@ -306,8 +306,8 @@ final class Campaign implements SeatListener {
         }
 
         private void call(@Nullable HeldLeadership now) {
-            CallSite site = CallSite.of(
-                    "leader:" + election, "a listener to the leadership of " + election, () -> leadership != now);
+            CallSite site =
+                    CallSite.of("leader", election, "a listener to the leadership of %s", () -> leadership != now);
             ApplicationCode.run(site, () -> listener.changed(now), failure -> {
                 if (now != null) {
                     now.onListenerFailed(failure);

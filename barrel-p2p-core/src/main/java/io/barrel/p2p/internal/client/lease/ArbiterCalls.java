@@ -124,14 +124,18 @@ public final class ArbiterCalls {
             int maxBlocked,
             Function<LeaseArbiter, CompletionStage<T>> operation,
             CompletableFuture<T> reply) {
-        if (blocked.merge(name, 1, Integer::sum) > maxBlocked) {
-            reply.completeExceptionally(new IllegalStateException("earlier calls of the arbiter have not returned"));
-        } else {
-            ApplicationCode.run(
-                    () -> Futures.relay(operation.apply(config.arbiter().orElseThrow()), reply),
-                    reply::completeExceptionally);
+        try {
+            if (blocked.merge(name, 1, Integer::sum) > maxBlocked) {
+                reply.completeExceptionally(
+                        new IllegalStateException("earlier calls of the arbiter have not returned"));
+            } else {
+                ApplicationCode.run(
+                        () -> Futures.relay(operation.apply(config.arbiter().orElseThrow()), reply),
+                        reply::completeExceptionally);
+            }
+        } finally {
+            blocked.computeIfPresent(name, (key, calls) -> calls == 1 ? null : calls - 1);
         }
-        blocked.computeIfPresent(name, (key, calls) -> calls == 1 ? null : calls - 1);
     }
 
     @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"}) // removing by identity does not fail

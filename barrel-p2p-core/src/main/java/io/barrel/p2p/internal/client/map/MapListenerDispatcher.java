@@ -90,7 +90,7 @@ final class MapListenerDispatcher<K, V> {
         this.listener = listener;
         this.executor = executor;
         this.timer = timer;
-        this.site = CallSite.of("map:" + map.name(), "a listener to the map " + map.name(), () -> !queue.isEmpty());
+        this.site = CallSite.of("map", map.name(), "a listener to the map %s", () -> !queue.isEmpty());
     }
 
     String map() {

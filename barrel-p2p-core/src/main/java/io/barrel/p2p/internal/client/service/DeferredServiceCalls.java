@@ -202,11 +202,7 @@ final class DeferredServiceCalls {
         /** Stages that depend on the result may block, and must not delay the calls after this one. */
         @SuppressWarnings("FutureReturnValueIgnored") // the tasks do not fail
         private void follow(CompletableFuture<T> made) {
-            result.whenComplete((value, failure) -> {
-                if (result.isCancelled()) {
-                    made.cancel(true);
-                }
-            });
+            Futures.propagateCancellation(result, made);
             Thread polling = Thread.currentThread();
             made.whenComplete((value, failure) -> {
                 if (Thread.currentThread().equals(polling)) {

@@ -29,7 +29,7 @@ final class DefaultPeerStream implements PeerStream {
         this.context = context;
         this.input = new PeerInputStream(channel);
         this.output = new PeerOutputStream(channel);
-        this.received = new StreamPublisher(channel);
+        this.received = new StreamPublisher(channel, this);
         this.writes = new ChunkedWriter(channel);
     }
 

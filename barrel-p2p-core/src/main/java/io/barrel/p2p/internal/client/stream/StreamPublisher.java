@@ -27,10 +27,13 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.stream.StreamPublisher");
 
     private final StreamChannel channel;
+    private final Object stream;
     private final AtomicBoolean subscribed = new AtomicBoolean();
 
-    StreamPublisher(StreamChannel channel) {
+    /** The stream only names the subscriber in the log. */
+    StreamPublisher(StreamChannel channel, Object stream) {
         this.channel = channel;
+        this.stream = stream;
     }
 
     @Override
@@ -163,7 +166,7 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
                 outcome = new Outcome(next, failure);
                 ApplicationCode.run(
                         this::proceed,
-                        thrown -> log.atWarn().setCause(thrown).log("The subscriber of a stream failed"));
+                        thrown -> log.atWarn().setCause(thrown).log("The subscriber of the {} failed", stream));
             });
         }
     }

@@ -68,7 +68,11 @@ public final class EventDispatcher {
     /** Queues another kind of notification for its own listeners, in order with events. Any thread, never blocks. */
     public <T> void enqueue(Collection<Consumer<? super T>> to, T notification) {
         execute(internalExecutor, () -> {
-            deliver(to, notification, null);
+            for (Consumer<? super T> subscriber : to) {
+                if (subscriber instanceof InternalSubscriber) {
+                    call(null, subscriber, notification);
+                }
+            }
             execute(executor, () -> deliverToApplication(to, notification));
         });
     }
@@ -111,26 +115,26 @@ public final class EventDispatcher {
 
     private <T> void deliverToApplication(Collection<Consumer<? super T>> to, T notification) {
         String type = notification.getClass().getSimpleName();
+        CallSite site = CallSite.of("event", type, "a listener to the event %s", () -> false);
         delivering = Thread.currentThread();
         try {
-            deliver(to, notification, CallSite.of("event:" + type, "a listener to the event " + type, () -> false));
+            for (Consumer<? super T> listener : to) {
+                if (!(listener instanceof InternalSubscriber)) {
+                    call(site, listener, notification);
+                }
+            }
         } finally {
             delivering = null;
         }
     }
 
-    /** Calls the application's listeners at a site, or else the internal subscribers. */
-    private static <T> void deliver(Collection<Consumer<? super T>> to, T notification, @Nullable CallSite site) {
-        for (Consumer<? super T> listener : to) {
-            if ((listener instanceof InternalSubscriber) == (site == null)) {
-                ApplicationCode.run(
-                        site,
-                        () -> listener.accept(notification),
-                        failure -> log.atError()
-                                .setCause(failure)
-                                .addKeyValue("eventText", notification)
-                                .log("A listener failed on {}", notification));
-            }
-        }
+    private static <T> void call(@Nullable CallSite site, Consumer<? super T> listener, T notification) {
+        ApplicationCode.run(
+                site,
+                () -> listener.accept(notification),
+                failure -> log.atError()
+                        .setCause(failure)
+                        .addKeyValue("eventText", notification)
+                        .log("A listener failed on {}", notification));
     }
 }

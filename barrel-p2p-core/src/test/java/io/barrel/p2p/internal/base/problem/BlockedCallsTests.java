@@ -25,7 +25,7 @@ class BlockedCallsTests {
     @BeforeEach
     void hang() {
         problems.checkBlocked(executor::calls);
-        CallSite site = CallSite.of("map:prices", "a listener", () -> othersWait);
+        CallSite site = CallSite.of("map", "prices", "a listener", () -> othersWait);
         executor.execute(() -> ApplicationCode.run(site, new CountDownLatch(1)::await, interrupted -> {}));
         await().atMost(AWAIT_TIMEOUT).until(() -> executor.calls().count() == 1);
         problems.poll();

@@ -44,7 +44,7 @@ class StreamPublisherTests {
 
     @Test
     void subscriberHasItsSubscriptionBeforeAnythingElse() {
-        new StreamPublisher(channel).subscribe(new RecordingSubscriber());
+        new StreamPublisher(channel, "stream").subscribe(new RecordingSubscriber());
         channel.reads.get(0).complete(List.of(ByteBuffer.allocate(1)));
 
         assertThat(signals).containsExactly("subscribed", "next 1");
@@ -52,7 +52,7 @@ class StreamPublisherTests {
 
     @Test
     void failureOfASubscriberResetsTheStream() {
-        new StreamPublisher(channel).subscribe(new RecordingSubscriber());
+        new StreamPublisher(channel, "stream").subscribe(new RecordingSubscriber());
         channel.reads.get(0).complete(List.of(ByteBuffer.allocate(2), ByteBuffer.allocate(1)));
 
         assertThat(signals).containsExactly("subscribed", "next 2");

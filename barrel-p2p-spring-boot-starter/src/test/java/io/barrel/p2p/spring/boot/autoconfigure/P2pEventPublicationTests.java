@@ -106,7 +106,7 @@ class P2pEventPublicationTests {
         List<Boolean> beganInterrupted = new CopyOnWriteArrayList<>();
         ApplicationExecutor events = new ApplicationExecutor(Executors.newSingleThreadExecutor(), 1);
         Runnable publish = () -> mock.publish(new PeerDown(MockNode.ACTIVE, DownReason.GRACEFUL));
-        CallSite site = CallSite.of("events", "a listener", () -> false);
+        CallSite site = CallSite.of("event", "PeerUp", "a listener", () -> false);
         runner.run(context -> {
             for (Runnable mistake : mistakes) {
                 context.addApplicationListener(ApplicationListener.forPayload(event -> {
