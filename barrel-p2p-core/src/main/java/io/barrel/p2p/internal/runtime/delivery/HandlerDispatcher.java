@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.runtime.loop.HandlerContext;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingFailure;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -169,7 +171,7 @@ final class HandlerDispatcher {
     private boolean areAllThreadsWaiting() {
         int waiting = 0;
         for (Mailbox mailbox : open.values()) {
-            Delivery current = mailbox.current;
+            Delivery current = mailbox.current.get();
             if (current != null) {
                 if (!current.isAwaitingReply()) {
                     return false;
@@ -247,8 +249,8 @@ final class HandlerDispatcher {
     /** A message or a batch is finished. */
     private void finish(Delivery delivery, Mailbox mailbox, @Nullable ExchangeInput response) {
         handling.add(-delivery.remaining());
-        if (mailbox.current == delivery) {
-            mailbox.current = null;
+        if (mailbox.current.get() == delivery) {
+            mailbox.current.set(null);
         }
         boolean othersWait = delivery.end();
         post.accept(new ExchangeInput.HandlerReturned(delivery, response));
@@ -280,8 +282,8 @@ final class HandlerDispatcher {
         /** Whether other handlers wait for one of the messages, or did. Used by the loop only. */
         private boolean awaited;
 
-        /** The message that is handled in order now. */
-        private volatile @Nullable Delivery current;
+        /** The message that is handled in order now. Within a batch, a full fence for each would be too slow. */
+        private final AtomicReference<@Nullable Delivery> current = new AtomicReference<>();
 
         /** End of its time slice, if others wait for a thread. Used by that thread only. */
         private long sliceEnds;
@@ -304,7 +306,7 @@ final class HandlerDispatcher {
         /** A message whose caller has timed out stays in its mailbox. */
         @Override
         public Backlog backlog(boolean saturated) {
-            Delivery running = current;
+            Delivery running = current.get();
             boolean withinBatch = running != null && running.messageCount() > 1 && running.remaining() > 0;
             return Stream.concat(Stream.of(this), saturated ? ready.elements().stream() : Stream.empty())
                     .flatMap(mailbox -> mailbox.waiting.stream().filter(next -> mailbox != this || !next.isStarted()))
@@ -378,7 +380,7 @@ final class HandlerDispatcher {
                     return;
                 }
                 if (beginning == Delivery.BeginResult.NOW) {
-                    current = delivery;
+                    current.set(delivery);
                     extraThreadPending = false;
                     if (!handle(delivery, this)) {
                         return;
@@ -401,6 +403,7 @@ final class HandlerDispatcher {
     private boolean handle(Delivery delivery, Mailbox mailbox) {
         ExchangeInput response = null;
         boolean finished = true;
+        Delivery enclosing = HandlerContext.current();
         try {
             if (delivery.messageCount() > 1) {
                 finished = handleEach(delivery, mailbox);
@@ -408,6 +411,8 @@ final class HandlerDispatcher {
                 response = invoker.invoke(mailbox, delivery, delivery.message());
             }
         } finally {
+            // In a simulation, time passes while a handler runs.
+            HandlerContext.set(enclosing);
             if (finished) {
                 finish(delivery, mailbox, response);
             }
@@ -418,7 +423,7 @@ final class HandlerDispatcher {
     private boolean handleEach(Delivery batch, Mailbox mailbox) {
         for (boolean over = false; batch.remaining() > 0 && !batch.isCancelled(); over = mailbox.isSliceOver()) {
             // Cleared before another thread may go on with this mailbox.
-            mailbox.current = null;
+            mailbox.current.setRelease(null);
             if (over) {
                 batch.pause();
                 mailbox.start();
@@ -427,7 +432,7 @@ final class HandlerDispatcher {
             if (!batch.canContinue()) {
                 return false;
             }
-            mailbox.current = batch;
+            mailbox.current.setRelease(batch);
             callNext(batch, mailbox);
             handling.decrement();
         }

@@ -54,7 +54,7 @@ final class HandlerInvoker {
     }
 
     /**
-     * Passes a message to its handler.
+     * Passes a message to its handler. The caller restores the {@link HandlerContext}, once for a whole batch.
      *
      * @param message that of the delivery, or the next one if that is a batch
      * @return the response if it is ready when the handler returns; null if not, or if none is wanted
@@ -67,17 +67,11 @@ final class HandlerInvoker {
             return new ExchangeInput.Failed(
                     delivery, MessagingFailure.NO_HANDLER, "that node has no handler for this address any more");
         }
-        Delivery before = HandlerContext.current();
         HandlerContext.set(delivery);
-        try {
-            return ApplicationCode.<@Nullable ExchangeInput>call(
-                    site,
-                    () -> respond(delivery, message, handler.onMessage(message)),
-                    failure -> failed(delivery, failure, Level.WARN));
-        } finally {
-            // In a simulation, time passes while a handler runs.
-            HandlerContext.set(before);
-        }
+        return ApplicationCode.<@Nullable ExchangeInput>call(
+                site,
+                () -> respond(delivery, message, handler.onMessage(message)),
+                failure -> failed(delivery, failure, Level.WARN));
     }
 
     /** Unlike {@code whenComplete}, {@code handle} does not print the failure of the stage, which may fail. */
