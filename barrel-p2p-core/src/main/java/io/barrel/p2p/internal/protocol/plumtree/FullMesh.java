@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.plumtree;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -45,9 +46,12 @@ final class FullMesh {
         return members.size() == neighbours.size() && digest() != 0 && complete ? digest : 0;
     }
 
-    /** Whether the origin of a broadcast with that digest has sent it to all nodes that this one knows. */
+    /**
+     * Whether the origin of a broadcast with that digest has sent it to all nodes that this one knows. Only the
+     * broadcast of a mesh needs this node's digest, which visits all members after each change.
+     */
     boolean isCoveredBy(long other) {
-        return other != 0 && other == digest();
+        return other != 0 && other != Push.KEEP_TREE && other == digest();
     }
 
     /** Whether a neighbour follows this node among the receivers of a broadcast that {@link #isCoveredBy covers} it. */

@@ -3,13 +3,22 @@ package io.barrel.p2p.internal.protocol.plumtree;
 import static io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.util.AbstractSet;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -170,6 +179,49 @@ class FullMeshTests {
                     .as("seed %d", seed)
                     .allSatisfy(
                             counts -> assertThat(counts.values()).hasSize(20).containsOnly(1));
+        }
+    }
+
+    @Test
+    void copyThatKeepsTheTreeVisitsNoMember() {
+        Set<NodeId> members = new AbstractSet<>() {
+            @Override
+            public Iterator<NodeId> iterator() {
+                throw new AssertionError("The members are visited");
+            }
+
+            @Override
+            public int size() {
+                return 1_000;
+            }
+        };
+
+        assertThat(new FullMesh(node("self"), members, Set.of(), peer -> true).isCoveredBy(Push.KEEP_TREE))
+                .isFalse();
+    }
+
+    @Property
+    void digestIsTheSumOfTheHashesOfAllKnownNames(Inputs inputs) {
+        Set<NodeId> members = new HashSet<>();
+        Set<NodeId> neighbours = new HashSet<>();
+        FullMesh mesh = new FullMesh(node("self"), members, neighbours, peer -> true);
+        for (int step = 0; step < 50; step++) {
+            Set<NodeId> changed = inputs.nextBoolean() ? members : neighbours;
+            NodeId node = node("n" + inputs.intBetween(0, 3));
+            if (!changed.add(node)) {
+                changed.remove(node);
+            }
+            mesh.invalidate();
+            long digest = Stream.of(members, neighbours, Set.of(node("self")))
+                    .flatMap(Set::stream)
+                    .distinct()
+                    .map(known -> known.value().getBytes(StandardCharsets.US_ASCII))
+                    .mapToLong(Hashing.xxh3_64()::hashBytesToLong)
+                    .sum();
+            long received = inputs.oneOf(List.of(0L, Push.KEEP_TREE, digest, inputs.nextLong()));
+
+            assertThat(mesh.isCoveredBy(received)).isEqualTo(received == digest);
+            assertThat(mesh.digestToPublish()).isEqualTo(members.size() > 1 && members.equals(neighbours) ? digest : 0);
         }
     }
 }
