@@ -3,8 +3,9 @@ package io.barrel.p2p.internal.state.eviction;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.wire.NodeId;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,9 @@ final class HealDetector {
 
     private final long thresholdMillis;
     private final Set<NodeId> present = new HashSet<>();
-    private final Map<NodeId, Long> lostAt = new HashMap<>();
+
+    /** The oldest loss first. */
+    private final Map<NodeId, Long> lostAt = new LinkedHashMap<>();
 
     /** Creates a detector without members. */
     HealDetector(long thresholdMillis) {
@@ -33,7 +36,10 @@ final class HealDetector {
      * @return whether evictions may have been missed
      */
     boolean onMemberChanged(NodeId node, @Nullable MemberLiveness liveness, long since, long now, long wall) {
-        lostAt.values().removeIf(lost -> now - lost >= thresholdMillis);
+        Iterator<Long> losses = lostAt.values().iterator();
+        while (losses.hasNext() && now - losses.next() >= thresholdMillis) {
+            losses.remove();
+        }
         if (liveness == null || !liveness.present()) {
             if (present.remove(node)) {
                 lostAt.put(node, now);
