@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -12,23 +13,17 @@ import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The roster of a node that may be started and stopped; empty while the node does not run. Any thread. */
 public final class RosterClient implements Roster, Capability {
 
-    private static final Pattern RELEASE_SUFFIX = Pattern.compile("\\+(\\d{1,9})$");
-
-    /** The last release whose version has no release number. */
-    private static final int LAST_UNNUMBERED = 3;
-
-    private final Supplier<Optional<? extends Roster>> running;
+    private final Supplier<Optional<RosterView>> running;
     private final NotRunning notRunning;
     private final int release;
 
@@ -38,19 +33,14 @@ public final class RosterClient implements Roster, Capability {
      * @param running the running node; empty while none runs
      * @param version of this node, as in {@link Member#version}
      */
-    public RosterClient(Supplier<Optional<? extends Roster>> running, NotRunning notRunning, String version) {
+    public RosterClient(Supplier<Optional<RosterView>> running, NotRunning notRunning, String version) {
         this.running = running;
         this.notRunning = notRunning;
-        this.release = releaseOf(version);
+        this.release = RosterView.releaseOf(version);
     }
 
-    private static int releaseOf(String version) {
-        Matcher suffix = RELEASE_SUFFIX.matcher(version);
-        return suffix.find() ? Integer.parseInt(suffix.group(1)) : LAST_UNNUMBERED;
-    }
-
-    private Optional<? extends Roster> now() {
-        Optional<? extends Roster> now = running.get();
+    private Optional<RosterView> now() {
+        Optional<RosterView> now = running.get();
         if (now.isEmpty()) {
             notRunning.warnIfNotStarted("list the members");
         }
@@ -87,7 +77,7 @@ public final class RosterClient implements Roster, Capability {
         }
     }
 
-    private static int count(Supplier<Optional<? extends Roster>> running, MemberStatus status) {
+    private static int count(Supplier<Optional<RosterView>> running, MemberStatus status) {
         return running.get().map(roster -> roster.count(status)).orElse(0);
     }
 
@@ -96,6 +86,7 @@ public final class RosterClient implements Roster, Capability {
         // A member that runs refutes a suspicion sooner.
         problems.check(Duration.ofSeconds(1), () -> count(MemberStatus.SUSPECT) == 0 ? Stream.empty() : suspects());
         problems.check(() -> running.get().stream()
+                .filter(roster -> roster.oldestRelease() < release - 1)
                 .flatMap(roster -> roster.members().stream())
                 .flatMap(this::tooOld));
     }
@@ -103,13 +94,13 @@ public final class RosterClient implements Roster, Capability {
     /** Reports a present member whose version is more than one release behind that of this node. */
     private Stream<Problem> tooOld(Member member) {
         String version = member.version();
-        if (!member.status().isPresent() || version == null || releaseOf(version) >= release - 1) {
+        if (!member.status().isPresent() || version == null || RosterView.releaseOf(version) >= release - 1) {
             return Stream.empty();
         }
-        int theirs = releaseOf(version);
+        int theirs = RosterView.releaseOf(version);
         return Stream.of(ProblemCode.GUARANTEE_WEAKENED.warning(
                 member.node().value(),
-                "It runs release " + theirs + (theirs == LAST_UNNUMBERED ? " or earlier" : "")
+                "It runs release " + theirs + (theirs == RosterView.LAST_UNNUMBERED ? " or earlier" : "")
                         + " of Barrel P2P, and this node runs release " + release
                         + ". Only consecutive releases work in one cluster, so data may be lost"
                         + " and work may run twice.",
@@ -119,8 +110,9 @@ public final class RosterClient implements Roster, Capability {
     }
 
     private Stream<Problem> suspects() {
-        return members().stream()
-                .filter(member -> member.status() == MemberStatus.SUSPECT)
+        return running.get().stream()
+                .flatMap(roster -> roster.withStatus(MemberStatus.SUSPECT).stream())
+                .sorted(Comparator.comparing(Member::node))
                 .map(
                         member -> ProblemCode.MEMBER_SUSPECTED.warning(
                                 member.node().value(),

@@ -3,20 +3,15 @@ package io.barrel.p2p.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
-import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.internal.protocol.swim.ShownMembers;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.Roster;
-import io.barrel.p2p.roster.Suspicion;
-import io.barrel.p2p.wire.NodeId;
-import io.barrel.p2p.wire.PeerAddress;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
@@ -27,12 +22,12 @@ import org.slf4j.LoggerFactory;
 class RosterClientTests {
 
     private final Problems problems = new Problems(() -> 0);
-    private Optional<Roster> roster = Optional.empty();
+    private final ShownMembers roster = new ShownMembers();
 
     @BeforeEach
     void registerChecks() {
         NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(getClass()), Optional::empty);
-        new RosterClient(() -> roster, notRunning, "0.1.0+6").registerChecks(problems);
+        new RosterClient(() -> Optional.of(roster.view()), notRunning, "0.1.0+6").registerChecks(problems);
     }
 
     @ParameterizedTest
@@ -68,32 +63,18 @@ class RosterClientTests {
         assertThat(problems.current()).isEmpty();
     }
 
-    private void memberIs(MemberStatus status, @Nullable String version) {
-        PeerAddress address = new PeerAddress("127.0.0.1", 9100);
-        roster = Optional.of(new OneMember(
-                new Member(NodeId.of("other@test"), 1, status, address, Map.of(), Instant.EPOCH, null, null, version)));
+    @Test
+    void memberThatComesAfterOneOfTheSameReleaseAsThisNodeIsReported() {
+        memberIs(MemberStatus.ALIVE, "0.1.0+6");
+        assertThat(problems.current()).isEmpty();
+
+        roster.show("old", MemberStatus.ALIVE, "0.1.0+4");
+        roster.show("new", MemberStatus.ALIVE, "0.1.0+6");
+
+        assertThat(problems.current()).extracting(Problem::subject).containsExactly("old@test");
     }
 
-    private record OneMember(Member only) implements Roster {
-
-        @Override
-        public List<Member> members() {
-            return List.of(only);
-        }
-
-        @Override
-        public int count(MemberStatus status) {
-            return only.status() == status ? 1 : 0;
-        }
-
-        @Override
-        public Optional<Member> member(NodeId node) {
-            return Optional.of(only).filter(member -> member.node().equals(node));
-        }
-
-        @Override
-        public List<Suspicion> suspicions() {
-            return List.of();
-        }
+    private void memberIs(MemberStatus status, @Nullable String version) {
+        roster.show("other", status, version);
     }
 }

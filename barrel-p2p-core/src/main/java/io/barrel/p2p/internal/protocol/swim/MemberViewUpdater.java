@@ -171,6 +171,10 @@ final class MemberViewUpdater {
         boolean wasPresent = was == MemberStatus.ALIVE || was == MemberStatus.SUSPECT;
         MemberStatus status = now.status();
         NodeId node = now.node();
+        String version = now.version();
+        if (status.isPresent() && version != null) {
+            view.onVersion(version);
+        }
         switch (status) {
             case ALIVE -> {
                 boolean restarted = before != null && RosterCodec.incarnation(before) != now.incarnation();

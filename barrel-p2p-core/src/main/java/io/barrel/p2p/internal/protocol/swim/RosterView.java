@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,11 @@ public final class RosterView implements Roster {
     /** How many suspicions are remembered. */
     static final int HISTORY = 256;
 
+    private static final Pattern RELEASE_SUFFIX = Pattern.compile("\\+(\\d{1,9})$");
+
+    /** The last release whose version has no release number. */
+    public static final int LAST_UNNUMBERED = 3;
+
     private static final WeakReference<Decoded> NOTHING = new WeakReference<>(null);
 
     /** The entry that is shown of each member. Only its status is decoded before it is read. */
@@ -39,6 +46,8 @@ public final class RosterView implements Roster {
 
     /** Weak, because a member takes several times as much memory decoded, and few are read often. */
     private volatile WeakReference<Decoded> decoded = NOTHING;
+
+    private volatile int oldestRelease = Integer.MAX_VALUE;
 
     /** What was read since the last change. */
     private static final class Decoded {
@@ -103,6 +112,22 @@ public final class RosterView implements Roster {
         }
     }
 
+    /** The release number in a {@link Member#version}. */
+    public static int releaseOf(String version) {
+        Matcher suffix = RELEASE_SUFFIX.matcher(version);
+        return suffix.find() ? Integer.parseInt(suffix.group(1)) : LAST_UNNUMBERED;
+    }
+
+    /** A member of that version is present. */
+    void onVersion(String version) {
+        oldestRelease = Math.min(oldestRelease, releaseOf(version));
+    }
+
+    /** The oldest release that another member has run while it was present, even if it has gone since. */
+    public int oldestRelease() {
+        return oldestRelease;
+    }
+
     @Override
     public List<Member> members() {
         Decoded known = decoded();
@@ -117,10 +142,10 @@ public final class RosterView implements Roster {
         return all;
     }
 
-    /** The members that are alive, in any order. Departed members, which can be many more, are not decoded. */
-    public List<Member> alive() {
+    /** The members that have a status, in any order. The others, which can be many more, are not decoded. */
+    public List<Member> withStatus(MemberStatus status) {
         return members.values().stream()
-                .filter(entry -> RosterCodec.status(entry) == MemberStatus.ALIVE)
+                .filter(entry -> RosterCodec.status(entry) == status)
                 .map(RosterView::member)
                 .toList();
     }

@@ -43,6 +43,7 @@ import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.access.ClockSkewMonitor;
 import io.barrel.p2p.internal.runtime.access.RefusalReporter;
 import io.barrel.p2p.internal.runtime.access.RevocationEnforcer;
@@ -67,7 +68,6 @@ import io.barrel.p2p.internal.runtime.loop.NodeTimers;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.membership.Views;
-import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -321,7 +321,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     /** The members. Any thread. */
-    Roster roster() {
+    RosterView roster() {
         return machine.roster().view();
     }
 

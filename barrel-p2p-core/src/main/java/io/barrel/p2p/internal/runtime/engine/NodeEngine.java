@@ -27,6 +27,7 @@ import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.access.AdmissionController;
 import io.barrel.p2p.internal.runtime.access.AuthenticationFailures;
 import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
@@ -47,7 +48,6 @@ import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.path.PeerPath;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
@@ -512,7 +512,7 @@ public final class NodeEngine
     }
 
     /** The members. */
-    public Roster roster() {
+    public RosterView roster() {
         return driver.roster();
     }
 

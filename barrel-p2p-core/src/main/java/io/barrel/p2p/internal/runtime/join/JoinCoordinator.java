@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -252,7 +253,7 @@ public final class JoinCoordinator {
     private void seekUnknownContact(ContactFinder.Source from) {
         Set<NodeId> names = new HashSet<>();
         Set<PeerAddress> addresses = new HashSet<>();
-        for (Member member : roster.alive()) {
+        for (Member member : roster.withStatus(MemberStatus.ALIVE)) {
             names.add(member.node());
             addresses.add(member.address());
         }
