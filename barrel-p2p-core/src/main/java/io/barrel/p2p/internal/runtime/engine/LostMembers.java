@@ -14,6 +14,7 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,8 +72,19 @@ final class LostMembers {
     private void onUp(NodeId node, long now) {
         boolean returned = missing.remove(node) != null || retired.remove(node);
         if (present.add(node) && !returned) {
-            prune(now);
-            missing.keySet().stream().findFirst().ifPresent(this::retire);
+            replaceOldest(now);
+        }
+    }
+
+    private void replaceOldest(long now) {
+        Iterator<Map.Entry<NodeId, Long>> oldestFirst = missing.entrySet().iterator();
+        while (oldestFirst.hasNext()) {
+            Map.Entry<NodeId, Long> oldest = oldestFirst.next();
+            if (isMissed(oldest, now)) {
+                retire(oldest.getKey());
+                return;
+            }
+            oldestFirst.remove();
         }
     }
 
@@ -88,16 +100,15 @@ final class LostMembers {
     }
 
     /** No event reports that a dead member turns out to have left. */
-    private void prune(long now) {
-        missing.values().removeIf(since -> now - since >= RETENTION_MILLIS);
-        missing.keySet()
-                .removeIf(node -> roster.member(node)
+    private boolean isMissed(Map.Entry<NodeId, Long> entry, long now) {
+        return now - entry.getValue() < RETENTION_MILLIS
+                && roster.member(entry.getKey())
                         .filter(member -> member.status() != MemberStatus.LEFT)
-                        .isEmpty());
+                        .isPresent();
     }
 
     synchronized Stream<Problem> problems(long now) {
-        prune(now);
+        missing.entrySet().removeIf(entry -> !isMissed(entry, now));
         List<NodeId> lost = missing.entrySet().stream()
                 .filter(entry -> !present.contains(entry.getKey()) && now - entry.getValue() >= GRACE_MILLIS)
                 .map(Map.Entry::getKey)
