@@ -248,6 +248,12 @@ final class ThrottledCluster implements AutoCloseable {
         }
     }
 
+    /** Drops what the other nodes send to these, as a one-way firewall does. They no longer count as live. */
+    void dropPacketsTo(List<Node> nodes) {
+        nodes.forEach(node -> live.remove(node.name()));
+        nodes.forEach(node -> live.values().forEach(other -> network.cut(other.host(), node.host())));
+    }
+
     /** Kills nodes, whose hosts then report their ports as closed. */
     void kill(List<Node> nodes) {
         for (Node node : nodes) {

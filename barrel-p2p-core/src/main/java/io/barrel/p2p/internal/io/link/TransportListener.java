@@ -42,16 +42,6 @@ public interface TransportListener {
         return 0;
     }
 
-    /**
-     * Whether to drop the first packet of a connection, because this node is too far behind to answer it in time.
-     *
-     * @param pending how many inbound connections are not authenticated yet
-     * @param oldestMillis the age of the oldest of them
-     */
-    default boolean shedsHandshakes(int pending, long oldestMillis) {
-        return false;
-    }
-
     /** A link that was up has ended; no more frames come from it. Called once for a link. */
     void linkDown(Link link, LinkEnd end);
 }

@@ -245,16 +245,9 @@ final class ConnectionRegistry {
         packetsLost += lost;
     }
 
-    /** How many inbound connections are not authenticated; as many as there may be while the node sheds handshakes. */
+    /** How many inbound connections are not authenticated. */
     int pendingInboundCount() {
-        long oldestMillis = open.stream()
-                .filter(connection -> !connection.dialled() && connection.link() == null)
-                .mapToLong(QuicConnection::ageMillis)
-                .findFirst()
-                .orElse(0);
-        return listener().shedsHandshakes(pendingInbound, oldestMillis)
-                ? config.maxPendingHandshakes()
-                : pendingInbound;
+        return pendingInbound;
     }
 
     /** Its counters, together with those that other parts of the transport keep. */

@@ -70,11 +70,6 @@ final class GuardedListener implements TransportListener {
         return listener.minIdleMillis();
     }
 
-    @Override
-    public boolean shedsHandshakes(int pending, long oldestMillis) {
-        return listener.shedsHandshakes(pending, oldestMillis);
-    }
-
     private void guard(String call, Input input, Runnable task) {
         try {
             task.run();

@@ -39,12 +39,6 @@ public final class RepairBackoff {
     /** A link may be silent for this many response times. A dial or a refutation may take twice as long. */
     private static final int IDLE_ROUND_TRIPS = 8;
 
-    /** A node sheds no handshake while fewer are pending. */
-    private static final int MIN_BACKLOG = 16;
-
-    /** Behind a handshake of this age, a new one would hardly be answered before its dial times out. */
-    private static final long MAX_BACKLOG_MILLIS = 1_500;
-
     /** Reading the round-trip times costs as much as a few packets. */
     private static final long SAMPLE_MILLIS = 50;
 
@@ -121,11 +115,6 @@ public final class RepairBackoff {
     /** How long a suspicion lasts at least; 0 unless responses are slow. */
     long suspicionMillis(long now) {
         return 2 * IDLE_ROUND_TRIPS * slowMillis(now);
-    }
-
-    /** Whether to drop the first packet of a connection, given the inbound handshakes and the age of the oldest. */
-    public boolean shedsHandshakes(int pending, long oldestMillis, long now) {
-        return now < throttledUntil && pending >= MIN_BACKLOG && oldestMillis >= MAX_BACKLOG_MILLIS;
     }
 
     /** The response time if it is slow, and else 0. */

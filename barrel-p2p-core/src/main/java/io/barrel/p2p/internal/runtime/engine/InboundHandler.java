@@ -74,11 +74,6 @@ final class InboundHandler implements TransportListener {
     }
 
     @Override
-    public boolean shedsHandshakes(int pending, long oldestMillis) {
-        return driver.shedsHandshakes(pending, oldestMillis);
-    }
-
-    @Override
     public void drained(Link link, int lane) {
         if (lane < Link.LANES) {
             feed.feed(new ExchangeInput.Drained(link.peer(), lane));

@@ -471,11 +471,6 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         return millis;
     }
 
-    /** As {@link TransportListener#shedsHandshakes}. */
-    boolean shedsHandshakes(int pending, long oldestMillis) {
-        return machine.roster().backoff().shedsHandshakes(pending, oldestMillis, loop.now());
-    }
-
     @Override
     public void linked(Peer peer) {
         watched.linked(peer.node());

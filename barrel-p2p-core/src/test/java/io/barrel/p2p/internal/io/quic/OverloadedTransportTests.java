@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The transport asks its listener before a timeout ends something, and before it accepts a connection. */
+/** The transport asks its listener before a timeout ends something. */
 @Tag("long")
 @Tag("extended")
 class OverloadedTransportTests {
@@ -66,22 +66,6 @@ class OverloadedTransportTests {
             assertThat(client.ends).isEmpty();
             client.minIdleMillis = 0;
             await().atMost(AWAIT_TIMEOUT).until(() -> client.ends.size() == 1);
-        }
-    }
-
-    @Test
-    void clientThatWasShedGetsThroughLater() {
-        try (TransportTestNode server = TransportTestNode.start("server");
-                TransportTestNode client = TransportTestNode.start("client")) {
-            server.sheds = true;
-
-            client.dial(server.address());
-
-            await().atMost(AWAIT_TIMEOUT)
-                    .until(() -> server.transport.statistics().handshakesShed() > 0);
-            assertThat(server.links).isEmpty();
-            server.sheds = false;
-            await().atMost(AWAIT_TIMEOUT).until(() -> server.links.size() == 1);
         }
     }
 

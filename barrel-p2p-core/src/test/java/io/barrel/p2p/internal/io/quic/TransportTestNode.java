@@ -61,7 +61,6 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
     volatile @Nullable Thread lastCaller;
 
     volatile long minIdleMillis;
-    volatile boolean sheds;
     final AtomicInteger expiredTimeouts = new AtomicInteger();
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -251,11 +250,6 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
     public long minIdleMillis() {
         expiredTimeouts.incrementAndGet();
         return minIdleMillis;
-    }
-
-    @Override
-    public boolean shedsHandshakes(int pending, long oldestMillis) {
-        return sheds;
     }
 
     @Override

@@ -85,18 +85,6 @@ class RepairBackoffTests {
         assertThat(backoff.suspicionMillis(0)).isEqualTo(6_400);
     }
 
-    @Test
-    void onlyAThrottledNodeWithALongAndOldBacklogShedsHandshakes() {
-        members = 1;
-        assertThat(backoff.shedsHandshakes(200, 9_000, 0)).isFalse();
-
-        backoff.onTimer(40, 0);
-
-        assertThat(backoff.shedsHandshakes(16, 1_500, 0)).isTrue();
-        assertThat(backoff.shedsHandshakes(15, 9_000, 0)).isFalse();
-        assertThat(backoff.shedsHandshakes(200, 1_499, 0)).isFalse();
-    }
-
     private void assertNoBackoff(long now) {
         assertThat(backoff.waveMillis(now, now)).isZero();
         assertThat(backoff.pingMillis(now)).isZero();

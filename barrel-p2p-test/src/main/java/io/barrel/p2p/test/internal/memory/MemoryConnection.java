@@ -35,7 +35,6 @@ final class MemoryConnection {
     private final ReorderBuffer reorderBuffer = new ReorderBuffer(this::onMessage);
     private final ConnectionCounters traffic;
     private final byte[] certificate;
-    private final long openedAt;
 
     private @Nullable MemoryConnection other;
     private @Nullable MemoryAuthentication authentication;
@@ -62,7 +61,6 @@ final class MemoryConnection {
         this.retransmitQueue =
                 new RetransmitQueue(transport.loop(), this::transmit, adaptive ? traffic::probeTimeoutMillis : null);
         this.certificate = transport.certificate();
-        this.openedAt = transport.loop().now();
         transport.opened(this);
     }
 
@@ -99,10 +97,6 @@ final class MemoryConnection {
 
     ConnectionCounters traffic() {
         return traffic;
-    }
-
-    long ageMillis() {
-        return loop().now() - openedAt;
     }
 
     boolean hasEnded() {

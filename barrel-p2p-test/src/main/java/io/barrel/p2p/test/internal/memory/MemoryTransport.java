@@ -192,7 +192,7 @@ final class MemoryTransport implements Transport {
         MemoryConnection server = accepted.get(client);
         boolean handshakes = newAttempt || server == null;
         if (server == null) {
-            if (shedsHandshakes()) {
+            if (pendingInbound() >= config.maxPendingHandshakes()) {
                 shed++;
                 return;
             }
@@ -214,13 +214,10 @@ final class MemoryTransport implements Transport {
         }
     }
 
-    private boolean shedsHandshakes() {
-        List<MemoryConnection> pending = open.stream()
+    private long pendingInbound() {
+        return open.stream()
                 .filter(connection -> !connection.dialled() && !connection.isLink())
-                .toList();
-        long oldestMillis = pending.isEmpty() ? 0 : pending.get(0).ageMillis();
-        return pending.size() >= config.maxPendingHandshakes()
-                || listener().shedsHandshakes(pending.size(), oldestMillis);
+                .count();
     }
 
     void send(MemoryTransport to, int bytes, Runnable packet) {

@@ -62,11 +62,6 @@ final class GatedListener implements TransportListener {
     }
 
     @Override
-    public boolean shedsHandshakes(int pending, long oldestMillis) {
-        return node.shedsHandshakes(pending, oldestMillis);
-    }
-
-    @Override
     public void linkDown(Link link, LinkEnd end) {
         if (!gate.isDead()) {
             node.linkDown(link, end);
