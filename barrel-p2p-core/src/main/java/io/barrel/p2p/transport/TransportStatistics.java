@@ -10,7 +10,7 @@ package io.barrel.p2p.transport;
  * @param dials dials in progress
  * @param framesIgnored frames of protocols this version does not know
  * @param framesMalformed frames that are too large or empty, and invalid messages about the link; each ended its link
- * @param handshakesShed inbound connections refused because too many were pending
+ * @param handshakesShed inbound connections refused because too many were pending or waited to be read
  * @param preambleDropped streams refused because of their preamble
  * @param packetsSent packets sent on links
  * @param packetsLost packets of links that the peer did not acknowledge in time

@@ -13,6 +13,7 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ final class ConnectionDemux extends ChannelDuplexHandler {
     private final LongObjectMap<Entry> known = new LongObjectHashMap<>();
 
     private @Nullable ChannelHandlerContext serverCodec;
+    private Predicate<DatagramPacket> drops = packet -> false;
     private boolean serverReceived;
     private boolean clientReceived;
 
@@ -53,6 +55,11 @@ final class ConnectionDemux extends ChannelDuplexHandler {
     /** To be called once, when the server codec has been added behind this handler and before the client codec. */
     void serverCodec(ChannelHandlerContext context) {
         serverCodec = context;
+    }
+
+    /** Sets which packets to drop among those that belong to no connection. */
+    void dropIf(Predicate<DatagramPacket> predicate) {
+        drops = predicate;
     }
 
     /** A fresh connection id whose packets from {@code remote} go to the client codec until it is retired. */
@@ -92,7 +99,7 @@ final class ConnectionDemux extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         DatagramPacket packet = (DatagramPacket) message;
         Entry connection = lookup(packet.content());
-        if (connection == null && isShortFirstDatagram(packet.content())) {
+        if (connection == null && (isShortFirstDatagram(packet.content()) || drops.test(packet))) {
             packet.release();
         } else if (connection == null) {
             serverReceived = true;
@@ -146,6 +153,11 @@ final class ConnectionDemux extends ChannelDuplexHandler {
                 && size < MIN_FIRST_DATAGRAM
                 && (packet.getByte(start) & LONG_HEADER) != 0
                 && ((packet.getByte(start) & PACKET_TYPE) == INITIAL || packet.getInt(start + 1) != VERSION);
+    }
+
+    static boolean isInitial(ByteBuf packet) {
+        return packet.isReadable()
+                && (packet.getByte(packet.readerIndex()) & (LONG_HEADER | PACKET_TYPE)) == (LONG_HEADER | INITIAL);
     }
 
     private @Nullable Entry lookup(ByteBuf packet) {

@@ -71,6 +71,7 @@ final class QuicTransport implements TransportProvider.Bound {
         ConnectionDemux demux = new ConnectionDemux();
         connections = new ConnectionRegistry(
                 config, tls, eventLoop, loop, relayed::route, demux, sockets, socket.afterRead());
+        demux.dropIf(new HandshakeShedder(connections)::drops);
         dialler = new Dialler(connections, socket, relayed::address, resolver);
         Duration idle = config.link().channelIdleTimeout();
         RetryTokens tokens = new RetryTokens(

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.wire.PeerAddress;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The transport asks its listener before a timeout ends something. */
+/** The transport asks its listener before a timeout ends something, and sheds only what waits in its socket. */
 @Tag("long")
 @Tag("extended")
 class OverloadedTransportTests {
@@ -66,6 +71,63 @@ class OverloadedTransportTests {
             assertThat(client.ends).isEmpty();
             client.minIdleMillis = 0;
             await().atMost(AWAIT_TIMEOUT).until(() -> client.ends.size() == 1);
+        }
+    }
+
+    @Test
+    void backlogInTheSocketIsShedAndItsClientsGetThroughLater() {
+        try (TransportTestNode server = TransportTestNode.start("server");
+                TransportTestNode client = TransportTestNode.start("client")) {
+            AtomicBoolean throttled = new AtomicBoolean(true);
+            server.run(() -> stutter(server, throttled));
+
+            for (int i = 0; i < 100; i++) {
+                client.dial(server.address());
+            }
+
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> server.transport.statistics().handshakesShed() > 0);
+            throttled.set(false);
+            await().atMost(AWAIT_TIMEOUT).until(() -> client.links.size() == 100);
+        }
+    }
+
+    /** One peer never hears the server and retransmits its Initial packets; the other never authenticates. */
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "0.0.0.0"})
+    void handshakesThatWaitForTheirPeersShedNothing(String bindAddress) {
+        try (TransportTestNode server = TransportTestNode.named("server")
+                        .bindAddress(bindAddress)
+                        .start();
+                TransportTestNode deaf = TransportTestNode.start("deaf");
+                TransportTestNode silent = TransportTestNode.start("silent");
+                TransportTestNode healthy = TransportTestNode.start("healthy")) {
+            PeerAddress address = new PeerAddress("127.0.0.1", server.address().port());
+            silent.authenticator.silent = true;
+            try (UdpRelay oneWay = new UdpRelay(address, (toServer, number) -> !toServer)) {
+                for (int i = 1; i <= 24; i++) {
+                    int pending = i;
+                    if (i <= 4) {
+                        deaf.dial(oneWay.address());
+                    } else {
+                        silent.dial(address);
+                    }
+                    await().atMost(AWAIT_TIMEOUT)
+                            .until(() -> server.transport.statistics().pendingHandshakes() >= pending);
+                }
+
+                healthy.link(server, address);
+
+                assertThat(server.transport.statistics().handshakesShed()).isZero();
+            }
+        }
+    }
+
+    /** Stops the node's loop for 200 ms at a time, with a moment to read packets in between. */
+    private static void stutter(TransportTestNode node, AtomicBoolean throttled) {
+        if (throttled.get()) {
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            node.transport.loop().schedule(() -> stutter(node, throttled), 1);
         }
     }
 

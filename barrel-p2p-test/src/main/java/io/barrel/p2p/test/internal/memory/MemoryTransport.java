@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
+import io.barrel.p2p.internal.io.link.HandshakeBacklog;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.link.Transport;
 import io.barrel.p2p.internal.io.link.TransportConfig;
@@ -47,6 +48,7 @@ final class MemoryTransport implements Transport {
     private final Set<MemoryConnection> open = new LinkedHashSet<>();
     private final Set<MemoryDial> dials = new LinkedHashSet<>();
     private final Map<MemoryConnection, MemoryConnection> accepted = new LinkedHashMap<>();
+    private final HandshakeBacklog backlog = new HandshakeBacklog();
 
     private @Nullable Authenticator authenticator;
     private @Nullable TransportListener listener;
@@ -189,6 +191,10 @@ final class MemoryTransport implements Transport {
         if (listener == null || closing) {
             return;
         }
+        if (backlog.sheds(loop.now(), this::sendMarker)) {
+            shed++;
+            return;
+        }
         MemoryConnection server = accepted.get(client);
         boolean handshakes = newAttempt || server == null;
         if (server == null) {
@@ -205,6 +211,14 @@ final class MemoryTransport implements Transport {
         send(client.transport(), INITIAL_PACKET_BYTES, () -> {
             client.transport().chargeHandshake(handshakes);
             client.connected(answering);
+        });
+    }
+
+    private void sendMarker(long number) {
+        process.charge(Cost.PACKET);
+        process.receive(() -> {
+            process.charge(Cost.PACKET);
+            backlog.onMarker(number);
         });
     }
 

@@ -1,0 +1,54 @@
+package io.barrel.p2p.internal.io.link;
+
+import java.util.function.LongConsumer;
+
+/**
+ * Decides which Initial packets an overloaded node drops (docs/contributing/protocol.md, section 8.9). A handshake that
+ * has begun waits for its peer, so only packets count that wait in the node's own socket. To find them, the node sends
+ * itself a marker: what it reads before the marker was in the socket when the marker was sent. Times are monotonic
+ * milliseconds. On the loop.
+ */
+public final class HandshakeBacklog {
+
+    /** So many packets of a backlog are accepted, however long they have waited. */
+    private static final int MIN_BACKLOG = 8;
+
+    /** One period of a CPU limit. With longer waits, simulated clusters start more slowly. */
+    private static final long MAX_WAIT_MILLIS = 100;
+
+    /** After this time a marker counts as lost, as to a full socket or a firewall. */
+    private static final long MARKER_TIMEOUT_MILLIS = 3_000;
+
+    private boolean awaitsMarker;
+    private boolean losesMarkers;
+    private long markedAt;
+    private int backlog;
+
+    /**
+     * An Initial packet was read; returns whether to drop it.
+     *
+     * @param sendMarker sends a marker with that number to the socket from which the packet was read
+     */
+    public boolean sheds(long now, LongConsumer sendMarker) {
+        if (!awaitsMarker || now - markedAt >= MARKER_TIMEOUT_MILLIS) {
+            losesMarkers = awaitsMarker;
+            awaitsMarker = true;
+            markedAt = now;
+            backlog = 0;
+        }
+        if (++backlog <= MIN_BACKLOG) {
+            // Repeated, so that a single loss does not look like a backlog.
+            sendMarker.accept(markedAt);
+            return false;
+        }
+        return now - markedAt >= MAX_WAIT_MILLIS && !losesMarkers;
+    }
+
+    /** A marker with that number was read. */
+    public void onMarker(long number) {
+        losesMarkers = false;
+        if (number == markedAt) {
+            awaitsMarker = false;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.barrel.p2p.internal.io.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HandshakeBacklogTests {
+
+    private final HandshakeBacklog backlog = new HandshakeBacklog();
+    private long marker;
+
+    @Test
+    void packetsAreShedOnlyBeyondTheFirstOfABacklogAndOnceTheyHaveWaited() {
+        assertThat(shed(1, 0)).isZero();
+        assertThat(shed(10, 100)).isEqualTo(3);
+        backlog.onMarker(0);
+
+        assertThat(shed(100, 200)).isZero();
+        assertThat(shed(100, 299)).isZero();
+        assertThat(shed(100, 300)).isEqualTo(100);
+    }
+
+    @Test
+    void packetsThatHaveLeftTheSocketDoNotCount() {
+        for (long now = 0; now < 10_000; now += 100) {
+            assertThat(shed(8, now)).isZero();
+            backlog.onMarker(marker);
+        }
+    }
+
+    @Test
+    void markerIsRepeatedAndOnlyItsOwnEndsABacklog() {
+        shed(1, 1_000);
+        marker = 0;
+        shed(7, 1_050);
+        assertThat(marker).isEqualTo(1_000);
+
+        backlog.onMarker(999);
+        assertThat(shed(1, 1_100)).isOne();
+        backlog.onMarker(1_000);
+        assertThat(shed(1, 1_100)).isZero();
+    }
+
+    @Test
+    void afterALostMarkerNothingIsShedUntilOneArrives() {
+        shed(8, 0);
+        assertThat(shed(1, 2_999)).isOne();
+
+        for (long now = 3_000; now < 20_000; now += 100) {
+            assertThat(shed(10, now)).isZero();
+        }
+
+        backlog.onMarker(marker);
+        shed(8, 20_000);
+        assertThat(shed(1, 20_100)).isOne();
+    }
+
+    private long shed(int packets, long now) {
+        return IntStream.range(0, packets)
+                .filter(packet -> backlog.sheds(now, number -> marker = number))
+                .count();
+    }
+}
