@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.hyparview;
 
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.protocol.ClusterSize;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Proximity;
@@ -29,16 +30,13 @@ record MembershipContext(
         IntSupplier members,
         Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
 
-    /** In a cluster of up to this size, most nodes have links to each other, so a search for a free slot is cheap. */
-    private static final int SMALL_CLUSTER = 16;
-
     /**
      * Whether a node has links to only a small part of the cluster, so that a search for a free slot takes many dials.
      * A walk then ends by splitting an edge: both its ends become neighbours of the new node. With large views, too
      * many of the few walks would end at a neighbour of the new node.
      */
     boolean isSparse() {
-        return config.activeSize() <= SMALL_CLUSTER / 2 && members.getAsInt() > SMALL_CLUSTER;
+        return config.activeSize() <= ClusterSize.SMALL / 2 && members.getAsInt() > ClusterSize.SMALL;
     }
 
     boolean isSelf(NodeId node) {

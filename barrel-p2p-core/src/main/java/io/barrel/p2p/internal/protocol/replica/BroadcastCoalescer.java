@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.protocol.ClusterSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +20,6 @@ public final class BroadcastCoalescer {
 
     /** The interval between two tokens in a large cluster, which is the longest that an entry waits. */
     public static final long MAX_INTERVAL_MILLIS = 20;
-
-    /** Up to this many members, a broadcast costs the others so little that only a backlog is a reason to wait. */
-    static final int SMALL_CLUSTER = 16;
 
     /** How many tokens all members together get in a millisecond, at most. */
     private static final int CLUSTER_RATE = 2;
@@ -90,7 +88,7 @@ public final class BroadcastCoalescer {
         int size = members.getAsInt();
         long interval = Math.min(1 + size / CLUSTER_RATE, MAX_INTERVAL_MILLIS);
         long nextToken = Math.max(fullAt, now) - (BURST - 1) * interval;
-        if ((backlog || size > SMALL_CLUSTER) && nextToken > now && pending.size() < policy.maxEntries) {
+        if ((backlog || size > ClusterSize.SMALL) && nextToken > now && pending.size() < policy.maxEntries) {
             return nextToken;
         }
         fullAt = Math.min(nextToken, now) + BURST * interval;

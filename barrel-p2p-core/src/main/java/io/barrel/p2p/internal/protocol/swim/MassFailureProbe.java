@@ -24,7 +24,7 @@ final class MassFailureProbe {
     static final long LOSS_WINDOW_MILLIS = 2_000;
 
     /** With up to so many members alive, all are probed. */
-    static final int SMALL_CLUSTER = 32;
+    static final int PROBE_ALL_LIMIT = 32;
 
     /** How many members must respond. */
     static final int REQUIRED_RESPONSES = 3;
@@ -115,8 +115,8 @@ final class MassFailureProbe {
         losses.clear();
         dialled.clear();
         pending.clear();
-        small = context.view().count(MemberStatus.ALIVE) <= SMALL_CLUSTER;
-        waveSize = small ? SMALL_CLUSTER : FIRST_WAVE;
+        small = context.view().count(MemberStatus.ALIVE) <= PROBE_ALL_LIMIT;
+        waveSize = small ? PROBE_ALL_LIMIT : FIRST_WAVE;
         responses = 0;
     }
 

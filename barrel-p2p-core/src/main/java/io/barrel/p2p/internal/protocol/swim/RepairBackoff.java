@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.swim;
 
+import io.barrel.p2p.internal.protocol.ClusterSize;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -11,9 +12,6 @@ import java.util.function.LongSupplier;
  * milliseconds. On the loop.
  */
 public final class RepairBackoff {
-
-    /** A cluster with up to this many members does not back off. */
-    private static final int SMALL_CLUSTER = 16;
 
     /** Responses are slow above this round-trip time. */
     private static final long SLOW_MILLIS = 250;
@@ -135,6 +133,6 @@ public final class RepairBackoff {
     }
 
     private boolean isLarge() {
-        return members.getAsInt() > SMALL_CLUSTER;
+        return members.getAsInt() > ClusterSize.SMALL;
     }
 }
