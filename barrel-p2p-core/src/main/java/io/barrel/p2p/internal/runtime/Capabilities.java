@@ -200,6 +200,7 @@ public final class Capabilities implements Capability {
                         .map(node -> node.info().state())
                         .orElse(NodeState.STOPPED)
                         .word(),
+                () -> running.get().filter(NodeEngine::isBackingOff).isPresent(),
                 membership::views,
                 () -> running.get().map(NodeEngine::connections).orElse(List.of()),
                 () -> running.get().map(NodeEngine::transport).orElse(TransportStatistics.NONE),

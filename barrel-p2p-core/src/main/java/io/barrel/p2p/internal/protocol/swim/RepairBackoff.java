@@ -86,6 +86,11 @@ public final class RepairBackoff {
         return DIAL_ROUND_TRIPS * Math.max(slowMillis(now), throttled ? SLOW_MILLIS : 0);
     }
 
+    /** Whether responses are slow, so that repairs are paced and timeouts grow. */
+    public boolean isBackingOff(long now) {
+        return slowMillis(now) > 0;
+    }
+
     /** The least time between two pings of a node that has paused; 0 unless responses are slow. */
     public long pingMillis(long now) {
         return 2 * slowMillis(now);

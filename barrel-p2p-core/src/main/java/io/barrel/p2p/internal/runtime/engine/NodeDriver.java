@@ -117,6 +117,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final ChannelGc gc;
     private final InputQueue feed;
     private final PauseReporter pauses;
+    private final BackoffReporter backoffReporter;
     private final WatchedLinks watched;
     /** How many inputs membership had handled when its views were last published. */
     private long lastPublishedViews;
@@ -182,6 +183,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.pauses = new PauseReporter(
                 self(), loop::cpuNanos, machine::isReplaceable, context.shared.statistics::recordPause);
         machine.clock().pauses().setListener(pauses);
+        this.backoffReporter = new BackoffReporter(self());
         this.pendingLeaves = new PendingLeaves(loop);
         Function<NodeId, Optional<Peer>> linked = node -> links.link(node).map(LinkView::peer);
         this.redial = new SeedRedial(
@@ -759,6 +761,11 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     }
 
     /** Any thread. */
+    boolean isBackingOff() {
+        return backoffReporter.isBackingOff();
+    }
+
+    /** Any thread. */
     boolean isRefused() {
         return machine.isRefused();
     }
@@ -795,6 +802,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
 
     private void onTimer(ProtocolTimer timer, long lateMillis) {
         machine.roster().backoff().onTimer(lateMillis, loop.now());
+        // The heartbeat is a timer too, so an idle node also notices the end.
+        backoffReporter.update(machine.roster().backoff().isBackingOff(loop.now()), loop.now());
         context.shared.statistics.count(timer);
         feed(new NodeInput.TimerFired(timer));
     }

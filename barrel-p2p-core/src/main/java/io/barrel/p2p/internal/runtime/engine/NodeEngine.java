@@ -261,6 +261,11 @@ public final class NodeEngine
         return driver.defersWork();
     }
 
+    /** Whether the node's repair work backs off, as of its last timer. */
+    public boolean isBackingOff() {
+        return driver.isBackingOff();
+    }
+
     /** How long the node has been in its current state. */
     public Duration timeInState() {
         return Duration.ofMillis(now() - driver.publisher().state().since());

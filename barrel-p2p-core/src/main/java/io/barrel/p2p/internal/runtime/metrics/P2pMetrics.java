@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -36,6 +37,7 @@ public final class P2pMetrics implements MeterBinder {
     private final AuthStatistics authStatistics;
     private final List<String> states;
     private final Supplier<String> state;
+    private final BooleanSupplier backingOff;
     private final Supplier<Views> views;
     private final Supplier<List<Connection>> connections;
     private final Supplier<TransportStatistics> transport;
@@ -47,12 +49,14 @@ public final class P2pMetrics implements MeterBinder {
      *
      * @param states the words for all states of a node
      * @param state the word for its current state
+     * @param backingOff whether its repair work backs off
      */
     public P2pMetrics(
             NodeStatistics statistics,
             AuthStatistics authStatistics,
             List<String> states,
             Supplier<String> state,
+            BooleanSupplier backingOff,
             Supplier<Views> views,
             Supplier<List<Connection>> connections,
             Supplier<TransportStatistics> transport,
@@ -62,6 +66,7 @@ public final class P2pMetrics implements MeterBinder {
         this.authStatistics = authStatistics;
         this.states = states;
         this.state = state;
+        this.backingOff = backingOff;
         this.views = views;
         this.connections = connections;
         this.transport = transport;
@@ -92,6 +97,9 @@ public final class P2pMetrics implements MeterBinder {
                     .tag("state", each)
                     .register(registry);
         }
+        Gauge.builder(PREFIX + "node.backoff", backingOff, now -> now.getAsBoolean() ? 1 : 0)
+                .description("1 while the node backs off because of an overload, otherwise 0")
+                .register(registry);
         counter(registry, "hyparview.peer.up", statistics.peersUp, "Neighbours added to the active view");
         String removed = "Neighbours removed from the active view";
         statistics.peersDown.forEach(

@@ -32,6 +32,7 @@ class SuspicionMetricTests {
                         new AuthStatistics(),
                         List.of("joined"),
                         () -> "joined",
+                        () -> false,
                         () -> new Views(List.of(), List.of(), 5, 30),
                         List::of,
                         () -> {
