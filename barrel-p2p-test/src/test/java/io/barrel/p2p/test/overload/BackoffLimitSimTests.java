@@ -44,6 +44,7 @@ class BackoffLimitSimTests {
     void throttledNodesStillMarkASilentMemberDead() {
         cluster.stutter();
         slowDown();
+        assertThat(cluster.live()).allMatch(Node::isBackingOff);
 
         cluster.partition(List.of(cluster.live().get(5)));
 

@@ -22,6 +22,8 @@ import io.barrel.p2p.test.internal.memory.Processor;
 import io.barrel.p2p.test.internal.memory.VirtualTime;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -60,6 +63,12 @@ final class ThrottledCluster implements AutoCloseable {
 
         boolean isLeader() {
             return candidacy != null && candidacy.leadership().isPresent();
+        }
+
+        boolean isBackingOff() {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            p2p.metrics().bindTo(meters);
+            return meters.get("barrel.p2p.node.backoff").gauge().value() == 1;
         }
 
         boolean isSynchronized() {
@@ -235,6 +244,22 @@ final class ThrottledCluster implements AutoCloseable {
         started.forEach(node -> node.host().pause());
         time.after(130, () -> started.forEach(node -> node.host().resume()));
         time.after(150, this::stutter);
+    }
+
+    /** From now on each node pauses for that long, on average once in a period. */
+    void collectGarbage(Duration pause, Duration period, long seed) {
+        Random random = new Random(seed);
+        started.forEach(node -> collectGarbage(node.host(), pause.toMillis(), period.toMillis(), random));
+    }
+
+    private void collectGarbage(MemoryHost host, long pause, long period, Random random) {
+        time.after((period - pause) / 2 + random.nextLong(period - pause), () -> {
+            host.pause();
+            time.after(pause, () -> {
+                host.resume();
+                collectGarbage(host, pause, period, random);
+            });
+        });
     }
 
     /** Cuts nodes off from all others, in both directions. They no longer count as live. */

@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.protocol.swim;
 import io.barrel.p2p.internal.protocol.ClusterSize;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * Slows failure detection and repair down while a large cluster is overloaded, like the local health multiplier of
@@ -13,8 +12,11 @@ import java.util.function.LongSupplier;
  */
 public final class RepairBackoff {
 
-    /** Responses are slow above this round-trip time. */
+    /** Shorter round trips need no backoff, whatever their cause. */
     private static final long SLOW_MILLIS = 250;
+
+    /** Responses are slow if they queue for longer on average. One garbage collection of 300 ms stays below that. */
+    private static final long QUEUEING_MILLIS = 125;
 
     /** Longer response times count as this, so that a dial still ends before its proposal times out. */
     private static final long MAX_RESPONSE_MILLIS = 1_500;
@@ -28,6 +30,9 @@ public final class RepairBackoff {
     /** For how long a node counts as throttled after a late timer. */
     private static final long THROTTLED_MILLIS = 2_000;
 
+    /** Timers are punctual for this long between two garbage collections, but hardly during an overload. */
+    private static final long PUNCTUAL_MILLIS = 500;
+
     /** The size of a wave of dials that backs off. */
     public static final int WAVE_SIZE = 2;
 
@@ -40,27 +45,33 @@ public final class RepairBackoff {
     /** Reading the round-trip times costs as much as a few packets. */
     private static final long SAMPLE_MILLIS = 50;
 
+    /** A node that is not throttled reads them only for their least times. */
+    private static final long CALM_SAMPLE_MILLIS = 250;
+
     /** Looking for a quorum visits all elections. */
     private static final long QUORUM_CHECK_MILLIS = 1_000;
 
     private final IntSupplier members;
-    private final LongSupplier medianRttMillis;
+    private final RoundTrips roundTrips;
     private BooleanSupplier mayHaveQuorum = () -> false;
     private boolean hasQuorum;
     private long quorumCheckedAt = Long.MIN_VALUE / 2;
     private double peakMillis;
+    private double peakQueueingMillis;
     private long sampledAt = Long.MIN_VALUE / 2;
+    private long measuredAt = Long.MIN_VALUE / 2;
     private long throttledUntil = Long.MIN_VALUE;
+    private long punctualFrom = Long.MIN_VALUE;
 
     /**
      * Creates a backoff that has seen no slow response.
      *
      * @param members how many members are present
-     * @param medianRttMillis the median round-trip time of the neighbours
+     * @param roundTrips those of the neighbours
      */
-    RepairBackoff(IntSupplier members, LongSupplier medianRttMillis) {
+    RepairBackoff(IntSupplier members, RoundTrips roundTrips) {
         this.members = members;
-        this.medianRttMillis = medianRttMillis;
+        this.roundTrips = roundTrips;
     }
 
     /** Sets what says whether a leader may depend on this node to detect the loss of its quorum. */
@@ -72,8 +83,9 @@ public final class RepairBackoff {
     public void onTimer(long lateMillis, long now) {
         if (lateMillis >= LATE_MILLIS) {
             throttledUntil = now + THROTTLED_MILLIS;
-            sample(now);
+            punctualFrom = now + PUNCTUAL_MILLIS;
         }
+        sample(now);
     }
 
     /**
@@ -120,21 +132,35 @@ public final class RepairBackoff {
         return 2 * IDLE_ROUND_TRIPS * slowMillis(now);
     }
 
-    /** The response time if it is slow, and else 0. */
+    /** The response time if responses are slow, and else 0. Queueing decides, but timeouts need the whole time. */
     private long slowMillis(long now) {
         sample(now);
-        return peakMillis > SLOW_MILLIS && isLarge() ? Math.min((long) peakMillis, MAX_RESPONSE_MILLIS) : 0;
+        boolean slow = peakQueueingMillis > QUEUEING_MILLIS && peakMillis > SLOW_MILLIS && isLarge();
+        return slow ? Math.min((long) peakMillis, MAX_RESPONSE_MILLIS) : 0;
     }
 
-    /** Only a throttled node measures: to any other, a long round trip is a matter of distance. */
+    /** Round trips count only while this node is throttled, because otherwise the cause is elsewhere. */
     private void sample(long now) {
         if (now - sampledAt >= SAMPLE_MILLIS) {
-            long rtt = now < throttledUntil && isLarge() ? medianRttMillis.getAsLong() : 0;
+            boolean throttled = now < throttledUntil;
+            if (throttled || now - measuredAt >= CALM_SAMPLE_MILLIS) {
+                roundTrips.measure(now - measuredAt, now >= punctualFrom);
+                measuredAt = now;
+            }
             double decay = StrictMath.pow(0.5, (double) (now - sampledAt) / HALF_LIFE_MILLIS);
-            // The slowest responses count in full for one half-life.
-            peakMillis = Math.max(decay * peakMillis, (double) Math.min(rtt, 2 * MAX_RESPONSE_MILLIS));
+            peakMillis *= decay;
+            peakQueueingMillis *= decay;
+            if (throttled && isLarge()) {
+                peakMillis = peak(peakMillis, roundTrips.medianMillis());
+                peakQueueingMillis = peak(peakQueueingMillis, roundTrips.queueingMillis());
+            }
             sampledAt = now;
         }
+    }
+
+    /** The slowest responses count in full for one half-life. */
+    private static double peak(double peakMillis, double millis) {
+        return Math.max(peakMillis, Math.min(millis, 2.0 * MAX_RESPONSE_MILLIS));
     }
 
     private boolean isLarge() {

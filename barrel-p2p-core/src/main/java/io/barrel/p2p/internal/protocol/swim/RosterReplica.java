@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -98,7 +97,7 @@ public final class RosterReplica {
         this.store = new MemberStore(context, replica, this::onChanged);
         this.members = new MemberViewUpdater(self.node(), context.view(), effects::emit);
         this.local = new LocalMembership(self, context, store, () -> !neighbours.isEmpty());
-        this.backoff = new RepairBackoff(context.view()::countPresent, this::medianRttMillis);
+        this.backoff = new RepairBackoff(context.view()::countPresent, new RoundTrips(rttPeers, links::rttNanos));
         this.suspicionProtocol =
                 new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos, backoff);
         this.prober = new Prober(context, this::present);
@@ -267,15 +266,6 @@ public final class RosterReplica {
     /** Probes the members presumed dead while this node was isolated, before they are accused or shown alive again. */
     private void probePresumedDead() {
         members.presumedDead().forEach(node -> prober.enqueue(node, SuspicionReason.LINK_LOST));
-    }
-
-    private long medianRttMillis() {
-        long[] rtts = rttPeers.stream()
-                .mapToLong(context.links()::rttNanos)
-                .filter(rtt -> rtt > 0)
-                .sorted()
-                .toArray();
-        return rtts.length == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(rtts[rtts.length / 2]);
     }
 
     private long maxRttNanos() {
