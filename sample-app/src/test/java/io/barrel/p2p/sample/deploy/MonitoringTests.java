@@ -59,7 +59,7 @@ class MonitoringTests {
     @Test
     void dashboardAsksForTheNodesThatAreChosen() {
         assertThat(Monitoring.dashboard())
-                .hasSize(53)
+                .hasSize(54)
                 .extracting(target -> target.query().text())
                 .allSatisfy(query -> assertThat(query.split("barrel_p2p", -1))
                         .hasSameSizeAs(query.split("\\{job=~\"\\.\\+\", instance=~\"\\.\\+\"", -1)))
