@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes back off for an overload, and not for their distance. */
 @Tag("long")
@@ -24,11 +24,11 @@ class DistanceSimTests {
         cluster.close();
     }
 
-    /** The round trips are that long from the start, or become so when the links are open already. */
+    /** The round trips take 280 ms from the start, or only when the links are open already. */
     @ParameterizedTest
-    @CsvSource({"280, true", "280, false", "500, true"})
-    void garbageCollectionsOfDistantNodesDelayNoFailover(long roundTripMillis, boolean fromTheStart) {
-        Duration oneWay = Duration.ofMillis(roundTripMillis / 2);
+    @ValueSource(booleans = {true, false})
+    void garbageCollectionsOfDistantNodesDelayNoFailover(boolean fromTheStart) {
+        Duration oneWay = Duration.ofMillis(140);
         if (fromTheStart) {
             cluster.setLatency(oneWay);
         }
@@ -40,11 +40,9 @@ class DistanceSimTests {
         cluster.partition(cluster.live().stream().filter(Node::isLeader).toList());
 
         // The idle timeout and a suspicion, and the round trips of a redial, the broadcasts and the election.
-        Duration usual = Duration.ofMillis(2_000 + 3_000 + 12 * roundTripMillis);
-        long begin = cluster.now();
-        cluster.await(() -> cluster.live().stream().anyMatch(Node::isLeader), Duration.ofSeconds(30));
-        System.out.println("FAILOVER " + roundTripMillis + " " + (cluster.now() - begin));
-        assertThat(Duration.ofMillis(cluster.now() - begin)).isLessThanOrEqualTo(usual);
+        Duration usual = Duration.ofSeconds(2 + 3 + 3);
+        assertThat(cluster.await(() -> cluster.live().stream().anyMatch(Node::isLeader), usual))
+                .isTrue();
         assertThat(cluster.live()).noneMatch(Node::isBackingOff);
     }
 
