@@ -16,6 +16,9 @@ public final class HandshakeBacklog {
     /** One period of a CPU limit. With longer waits, simulated clusters start more slowly. */
     private static final long MAX_WAIT_MILLIS = 100;
 
+    /** As in CoDel, a shorter backlog is a burst and is accepted. A client retransmits only after about this time. */
+    private static final long BURST_MILLIS = 1_000;
+
     /** After this time a marker counts as lost, as to a full socket or a firewall. */
     private static final long MARKER_TIMEOUT_MILLIS = 3_000;
 
@@ -23,6 +26,11 @@ public final class HandshakeBacklog {
     private boolean losesMarkers;
     private long markedAt;
     private int backlog;
+
+    /** When the current series of backlogs began, and when the last of them was seen. */
+    private long behindSince;
+
+    private long behindAt = Long.MIN_VALUE / 2;
 
     /**
      * An Initial packet was read; returns whether to drop it.
@@ -41,7 +49,14 @@ public final class HandshakeBacklog {
             sendMarker.accept(markedAt);
             return false;
         }
-        return now - markedAt >= MAX_WAIT_MILLIS && !losesMarkers;
+        if (now - markedAt < MAX_WAIT_MILLIS || losesMarkers) {
+            return false;
+        }
+        if (markedAt - behindAt >= BURST_MILLIS) {
+            behindSince = markedAt;
+        }
+        behindAt = now;
+        return now - behindSince >= BURST_MILLIS;
     }
 
     /** A marker with that number was read. */

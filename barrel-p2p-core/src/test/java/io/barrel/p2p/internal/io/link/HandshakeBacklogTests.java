@@ -11,14 +11,33 @@ class HandshakeBacklogTests {
     private long marker;
 
     @Test
-    void packetsAreShedOnlyBeyondTheFirstOfABacklogAndOnceTheyHaveWaited() {
+    void burstIsAcceptedForASecond() {
+        for (long now = 0; now < 1_000; now += 111) {
+            assertThat(shed(100, now)).isZero();
+        }
+        assertThat(shed(100, 1_000)).isEqualTo(100);
+    }
+
+    @Test
+    void lastingBacklogIsShedOnlyBeyondItsFirstPacketsAndOnceTheyHaveWaited() {
         assertThat(shed(1, 0)).isZero();
-        assertThat(shed(10, 100)).isEqualTo(3);
+        assertThat(shed(10, 1_000)).isEqualTo(3);
         backlog.onMarker(0);
 
-        assertThat(shed(100, 200)).isZero();
-        assertThat(shed(100, 299)).isZero();
-        assertThat(shed(100, 300)).isEqualTo(100);
+        assertThat(shed(100, 1_200)).isZero();
+        assertThat(shed(100, 1_299)).isZero();
+        assertThat(shed(100, 1_300)).isEqualTo(100);
+    }
+
+    @Test
+    void afterASecondWithoutABacklogTheNextIsABurstAgain() {
+        shed(8, 0);
+        assertThat(shed(1, 1_000)).isOne();
+        backlog.onMarker(0);
+
+        shed(8, 2_000);
+        assertThat(shed(100, 2_999)).isZero();
+        assertThat(shed(1, 3_000)).isOne();
     }
 
     @Test
@@ -37,9 +56,9 @@ class HandshakeBacklogTests {
         assertThat(marker).isEqualTo(1_000);
 
         backlog.onMarker(999);
-        assertThat(shed(1, 1_100)).isOne();
+        assertThat(shed(1, 2_000)).isOne();
         backlog.onMarker(1_000);
-        assertThat(shed(1, 1_100)).isZero();
+        assertThat(shed(1, 2_000)).isZero();
     }
 
     @Test
@@ -53,7 +72,7 @@ class HandshakeBacklogTests {
 
         backlog.onMarker(marker);
         shed(8, 20_000);
-        assertThat(shed(1, 20_100)).isOne();
+        assertThat(shed(1, 21_000)).isOne();
     }
 
     private long shed(int packets, long now) {

@@ -123,10 +123,10 @@ class OverloadedTransportTests {
         }
     }
 
-    /** Stops the node's loop for 200 ms at a time, with a moment to read packets in between. */
+    /** Stops the node's loop for 600 ms at a time, with a moment to read packets in between. */
     private static void stutter(TransportTestNode node, AtomicBoolean throttled) {
         if (throttled.get()) {
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(600).toNanos());
             node.transport.loop().schedule(() -> stutter(node, throttled), 1);
         }
     }
