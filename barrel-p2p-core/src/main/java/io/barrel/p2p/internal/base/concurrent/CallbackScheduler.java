@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Completes futures, whose dependent stages are callbacks of the application. At most {@link #LIMIT} callbacks run at
  * once. One that waits for a {@link NodeFuture} does not count meanwhile, and the rest of its batch goes on.
  *
- * <p>A callback that has finished waiting, and the completions that one waits for, go first. The running callbacks may
- * be blocked on a lock or a connection that it holds. So it exceeds the limit if they all wait for locks, and each
- * second in which nothing moves adds a turn for such callbacks.
+ * <p>A callback that has finished waiting, and the completions that one waits for, usually go first. The running
+ * callbacks may be blocked on a lock or a connection that it holds. So it exceeds the limit if they all wait for locks,
+ * and each second in which nothing moves adds a turn for such callbacks.
  *
  * <p>Any thread may call it. Its lock guards the queues and the counts, and is not held during a callback.
  */
@@ -44,6 +44,9 @@ public final class CallbackScheduler {
 
     /** For how many checks an unused extra turn is kept, because the next callbacks would stall in the same way. */
     private static final int EXTRA_CHECKS = 60;
+
+    /** How often waiting callbacks may go first. Then they alternate with the others, which would starve otherwise. */
+    private static final int MAX_OVERTAKEN = 16;
 
     /** In place of {@link #MAX_WAITING} in a simulation, where the waits nest on one stack. */
     private static final int MAX_NESTED = 32;
@@ -72,6 +75,9 @@ public final class CallbackScheduler {
 
     /** Whether a waiting callback has got its turn or its completion since the last check, or needed neither then. */
     private boolean progress = true;
+
+    /** By how many turns the waiting callbacks are ahead of the {@link #queued} batches. */
+    private int overtaken;
 
     /** The turns that stalls have added. */
     private int extraTurns;
@@ -171,6 +177,9 @@ public final class CallbackScheduler {
 
     /** The batch with which another worker may run; null if there is none. */
     private @Nullable CompletionBatch take() {
+        if (overtaken == MAX_OVERTAKEN && mayTakeQueued()) {
+            return takeQueued();
+        }
         if (resuming > 0) {
             if (mayContinue()) {
                 mayResume.signal();
@@ -178,12 +187,28 @@ public final class CallbackScheduler {
             return null;
         }
         if (!awaited.isEmpty() && workers.size() < MAX_THREADS && mayContinue()) {
-            progress = true;
+            onWaiterServed();
             return awaited.poll();
         }
-        return running() + waitingBriefly + Math.max(0, waiting - waitingBriefly - maxWaiting) < LIMIT
-                ? queued.poll()
-                : null;
+        return mayTakeQueued() ? takeQueued() : null;
+    }
+
+    private boolean mayTakeQueued() {
+        return !queued.isEmpty()
+                && running() + waitingBriefly + Math.max(0, waiting - waitingBriefly - maxWaiting) < LIMIT;
+    }
+
+    private CompletionBatch takeQueued() {
+        overtaken = Math.max(0, overtaken - 1);
+        return queued.remove();
+    }
+
+    /** A waiting callback has got its turn or its completion. */
+    private void onWaiterServed() {
+        progress = true;
+        if (!queued.isEmpty() && overtaken < MAX_OVERTAKEN) {
+            overtaken++;
+        }
     }
 
     /** Whether a waiting callback may get its turn or its completion. */
@@ -313,7 +338,7 @@ public final class CallbackScheduler {
             Thread.currentThread().interrupt();
         } finally {
             resuming--;
-            progress = true;
+            onWaiterServed();
         }
     }
 

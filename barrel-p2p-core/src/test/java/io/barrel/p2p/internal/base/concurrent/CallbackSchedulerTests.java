@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -183,6 +184,34 @@ class CallbackSchedulerTests {
         await().atMost(AWAIT_TIMEOUT).until(() -> gate.availablePermits() == 8);
         late.complete("yes");
         awaitCount(ended, 8);
+    }
+
+    @Test
+    void pipelinesOfAWaitingCallbackDoNotStarveTheOthers() {
+        NodeFuture<String> reply = new NodeFuture<>();
+        AtomicInteger steps = new AtomicInteger();
+        run(1, 1, () -> {
+            for (int i = 0; i < 200; i++) {
+                callUntil(reply, steps);
+            }
+            reply.join();
+        });
+        await().atMost(AWAIT_TIMEOUT).until(() -> steps.get() > 400);
+
+        run(10, 10, () -> {});
+
+        awaitCount(ended, 100);
+        reply.complete("yes");
+        awaitCount(ended, 101);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the steps do not fail
+    private void callUntil(CompletableFuture<?> end, AtomicInteger steps) {
+        if (!end.isDone()) {
+            steps.incrementAndGet();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+            call().thenRun(() -> callUntil(end, steps));
+        }
     }
 
     @Test
