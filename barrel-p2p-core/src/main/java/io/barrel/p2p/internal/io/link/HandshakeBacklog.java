@@ -19,11 +19,14 @@ public final class HandshakeBacklog {
     /** As in CoDel, a shorter backlog is a burst and is accepted. A client retransmits only after about this time. */
     private static final long BURST_MILLIS = 1_000;
 
+    /** Once a node sheds, it expects the clients to retry for this long. Their retries are no new burst. */
+    private static final long RETRY_MILLIS = 10_000;
+
     /** After this time a marker counts as lost, as to a full socket or a firewall. */
     private static final long MARKER_TIMEOUT_MILLIS = 3_000;
 
     private boolean awaitsMarker;
-    private boolean losesMarkers;
+    private boolean markersArrive;
     private long markedAt;
     private int backlog;
 
@@ -39,7 +42,7 @@ public final class HandshakeBacklog {
      */
     public boolean sheds(long now, LongConsumer sendMarker) {
         if (!awaitsMarker || now - markedAt >= MARKER_TIMEOUT_MILLIS) {
-            losesMarkers = awaitsMarker;
+            markersArrive &= !awaitsMarker;
             awaitsMarker = true;
             markedAt = now;
             backlog = 0;
@@ -49,10 +52,11 @@ public final class HandshakeBacklog {
             sendMarker.accept(markedAt);
             return false;
         }
-        if (now - markedAt < MAX_WAIT_MILLIS || losesMarkers) {
+        if (now - markedAt < MAX_WAIT_MILLIS || !markersArrive) {
             return false;
         }
-        if (markedAt - behindAt >= BURST_MILLIS) {
+        boolean hasShed = behindAt - behindSince >= BURST_MILLIS;
+        if (markedAt - behindAt >= (hasShed ? RETRY_MILLIS : BURST_MILLIS)) {
             behindSince = markedAt;
         }
         behindAt = now;
@@ -61,7 +65,7 @@ public final class HandshakeBacklog {
 
     /** A marker with that number was read. */
     public void onMarker(long number) {
-        losesMarkers = false;
+        markersArrive = true;
         if (number == markedAt) {
             awaitsMarker = false;
         }

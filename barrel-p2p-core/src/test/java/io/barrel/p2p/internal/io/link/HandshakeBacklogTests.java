@@ -3,12 +3,27 @@ package io.barrel.p2p.internal.io.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HandshakeBacklogTests {
 
     private final HandshakeBacklog backlog = new HandshakeBacklog();
     private long marker;
+
+    @BeforeEach
+    void letMarkersArrive() {
+        backlog.onMarker(-1);
+    }
+
+    @Test
+    void nodeWhoseFirewallDropsAllMarkersShedsNothing() {
+        HandshakeBacklog blind = new HandshakeBacklog();
+
+        for (long now = 0; now < 10_000; now += 10) {
+            assertThat(blind.sheds(now, number -> {})).isFalse();
+        }
+    }
 
     @Test
     void burstIsAcceptedForASecond() {
@@ -30,14 +45,20 @@ class HandshakeBacklogTests {
     }
 
     @Test
-    void afterASecondWithoutABacklogTheNextIsABurstAgain() {
+    void burstsASecondApartAreAllAccepted() {
+        for (long now = 0; now < 20_000; now += 1_500) {
+            assertThat(burst(now)).isZero();
+        }
+    }
+
+    @Test
+    void afterSheddingOnlyTenSecondsWithoutABacklogAllowAnotherBurst() {
         shed(8, 0);
         assertThat(shed(1, 1_000)).isOne();
         backlog.onMarker(0);
 
-        shed(8, 2_000);
-        assertThat(shed(100, 2_999)).isZero();
-        assertThat(shed(1, 3_000)).isOne();
+        assertThat(burst(10_999)).isEqualTo(100);
+        assertThat(burst(21_499)).isZero();
     }
 
     @Test
@@ -73,6 +94,13 @@ class HandshakeBacklogTests {
         backlog.onMarker(marker);
         shed(8, 20_000);
         assertThat(shed(1, 21_000)).isOne();
+    }
+
+    /** How many packets are shed of 100 that wait for half a second. */
+    private long burst(long now) {
+        long shed = shed(8, now) + shed(100, now + 500);
+        backlog.onMarker(now);
+        return shed;
     }
 
     private long shed(int packets, long now) {

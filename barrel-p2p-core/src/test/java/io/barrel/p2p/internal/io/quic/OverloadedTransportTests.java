@@ -78,6 +78,8 @@ class OverloadedTransportTests {
     void backlogInTheSocketIsShedAndItsClientsGetThroughLater() {
         try (TransportTestNode server = TransportTestNode.start("server");
                 TransportTestNode client = TransportTestNode.start("client")) {
+            // A node sheds only after it has seen that its markers arrive.
+            client.link(server, server.address());
             AtomicBoolean throttled = new AtomicBoolean(true);
             server.run(() -> stutter(server, throttled));
 
@@ -88,7 +90,7 @@ class OverloadedTransportTests {
             await().atMost(AWAIT_TIMEOUT)
                     .until(() -> server.transport.statistics().handshakesShed() > 0);
             throttled.set(false);
-            await().atMost(AWAIT_TIMEOUT).until(() -> client.links.size() == 100);
+            await().atMost(AWAIT_TIMEOUT).until(() -> client.links.size() == 101);
         }
     }
 
