@@ -196,7 +196,9 @@ class CallbackSchedulerTests {
             }
             reply.join();
         });
-        await().atMost(AWAIT_TIMEOUT).until(() -> steps.get() > 400);
+        await().atMost(AWAIT_TIMEOUT).until(() -> reply.getNumberOfDependents() == 1);
+        int before = steps.get();
+        await().atMost(AWAIT_TIMEOUT).until(() -> steps.get() > before + 200);
 
         run(10, 10, () -> {});
 
@@ -209,8 +211,12 @@ class CallbackSchedulerTests {
     private void callUntil(CompletableFuture<?> end, AtomicInteger steps) {
         if (!end.isDone()) {
             steps.incrementAndGet();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
-            call().thenRun(() -> callUntil(end, steps));
+            NodeFuture<String> result = new NodeFuture<>();
+            result.thenRun(() -> {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+                callUntil(end, steps);
+            });
+            answer(result);
         }
     }
 
@@ -289,9 +295,13 @@ class CallbackSchedulerTests {
     /** A call of the node, which the loop answers. */
     private CompletableFuture<String> call() {
         NodeFuture<String> result = new NodeFuture<>();
+        answer(result);
+        return result;
+    }
+
+    private void answer(NodeFuture<String> result) {
         Callback owner = Callback.current();
         loop.execute(() -> scheduler.execute(1, index -> result.complete("done"), Callback.running(owner)));
-        return result;
     }
 
     private static void awaitCount(AtomicInteger count, int expected) {

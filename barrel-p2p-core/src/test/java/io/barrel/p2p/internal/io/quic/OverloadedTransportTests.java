@@ -2,10 +2,14 @@ package io.barrel.p2p.internal.io.quic;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.wire.PeerAddress;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -81,7 +85,10 @@ class OverloadedTransportTests {
             // A node sheds only after it has seen that its markers arrive.
             client.link(server, server.address());
             AtomicBoolean throttled = new AtomicBoolean(true);
-            server.run(() -> stutter(server, throttled));
+            SharedSocket socket = assertThat(server.transport)
+                    .extracting("socket", type(SharedSocket.class))
+                    .actual();
+            server.run(() -> socket.pipeline().addFirst(slowReader(throttled)));
 
             for (int i = 0; i < 100; i++) {
                 client.dial(server.address());
@@ -125,12 +132,17 @@ class OverloadedTransportTests {
         }
     }
 
-    /** Stops the node's loop for 600 ms at a time, with a moment to read packets in between. */
-    private static void stutter(TransportTestNode node, AtomicBoolean throttled) {
-        if (throttled.get()) {
-            LockSupport.parkNanos(Duration.ofMillis(600).toNanos());
-            node.transport.loop().schedule(() -> stutter(node, throttled), 1);
-        }
+    /** Takes 50 ms for each datagram while it is throttled. */
+    private static ChannelHandler slowReader(AtomicBoolean throttled) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object packet) {
+                if (throttled.get()) {
+                    LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+                }
+                context.fireChannelRead(packet);
+            }
+        };
     }
 
     private static void awaitExtensions(TransportTestNode node) {
