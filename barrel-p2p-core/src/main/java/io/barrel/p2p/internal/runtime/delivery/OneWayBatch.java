@@ -264,6 +264,7 @@ final class OneWayBatch extends LoopTask {
                 ByteBuffer payload = Objects.requireNonNull(Batch.next(run));
                 // If there is no memory for this call, its message and all later ones fail with this batch.
                 LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, sealed[first]);
+                sealed[first].owner = null;
                 first++;
                 requests.begin(alone);
             }
