@@ -23,7 +23,9 @@ public final class CompletionBatcher {
     private final CallbackScheduler scheduler;
     private final Loop loop;
 
-    private List<@Nullable Runnable> pending = new ArrayList<>();
+    /** The completions of the open batch. Each takes its index in that batch. */
+    private List<@Nullable IntConsumer> pending = new ArrayList<>();
+
     private @Nullable Callback pendingOwner;
     private int depth;
 
@@ -51,37 +53,42 @@ public final class CompletionBatcher {
      * @param owner the callback that has made its call. While that may wait, its completions share no batch with others
      */
     void add(Runnable completion, @Nullable Callback owner) {
-        Callback running = Callback.running(owner);
-        if (!loop.inLoop()) {
-            scheduler.execute(1, index -> completion.run(), running);
-            return;
-        }
-        if (running != pendingOwner) {
-            flush();
-        }
-        pendingOwner = running;
-        pending.add(completion);
-        if (depth == 0 || pending.size() == BATCH) {
-            flush();
-        }
+        add(1, index -> completion.run(), owner);
     }
 
-    /** Runs so many completions by their indexes, as a batch of their own. Any thread. */
-    void addBatch(int size, IntConsumer completions, @Nullable Callback owner) {
-        if (loop.inLoop()) {
+    /** As {@link #add(Runnable, Callback)}, for at most {@link #BATCH} completions by their indexes. */
+    void add(int size, IntConsumer completions, @Nullable Callback owner) {
+        Callback running = Callback.running(owner);
+        if (!loop.inLoop()) {
+            scheduler.execute(size, completions, running);
+            return;
+        }
+        if (running != pendingOwner || pending.size() + size > BATCH) {
             flush();
         }
-        scheduler.execute(size, completions, Callback.running(owner));
+        if (pending.isEmpty() && (depth == 0 || size == BATCH)) {
+            scheduler.execute(size, completions, running);
+            return;
+        }
+        pendingOwner = running;
+        int first = pending.size();
+        IntConsumer shifted = index -> completions.accept(index - first);
+        for (int i = 0; i < size; i++) {
+            pending.add(shifted);
+        }
+        if (pending.size() == BATCH) {
+            flush();
+        }
     }
 
     private void flush() {
         if (!pending.isEmpty()) {
-            List<@Nullable Runnable> batch = pending;
+            List<@Nullable IntConsumer> batch = pending;
             pending = new ArrayList<>();
             // Removed as they run, so that a callback that waits retains no other's reply.
             scheduler.execute(
                     batch.size(),
-                    index -> Objects.requireNonNull(batch.set(index, null)).run(),
+                    index -> Objects.requireNonNull(batch.set(index, null)).accept(index),
                     pendingOwner);
             pendingOwner = null;
         }

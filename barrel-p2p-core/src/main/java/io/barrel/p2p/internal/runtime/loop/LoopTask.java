@@ -50,6 +50,6 @@ public abstract class LoopTask implements Runnable {
 
     /** As {@link #completeOffLoop(Runnable, Callback)}, for so many futures by their indexes. */
     protected final void completeOffLoop(int futures, IntConsumer completions, @Nullable Callback owner) {
-        queue.completions().addBatch(futures, completions, owner);
+        queue.completions().add(futures, completions, owner);
     }
 }
