@@ -62,6 +62,9 @@ class BackoffLimitSimTests {
         Candidacy leader = first.p2p().leaders().campaign("quorum", quorum);
         cluster.advance(Duration.ofSeconds(1));
         strangers.get(0).p2p().leaders().campaign("quorum", quorum);
+        // Either candidate can win an election that begins while the nodes are slowed down.
+        assertThat(cluster.await(() -> leader.leadership().isPresent(), Duration.ofSeconds(5)))
+                .isTrue();
         cluster.stutter();
         slowDown();
         assertThat(leader.leadership()).isPresent();
