@@ -190,6 +190,13 @@ class JobOperationTests {
     }
 
     @Test
+    void jobThatWasJustDeclaredCannotBeDeleted() {
+        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), occurrence -> {});
+
+        assertRefused(nodes.at(0).jobs.delete("job"), Reason.DECLARED);
+    }
+
+    @Test
     void deletedJobStaysDeletedUntilANodeDeclaresIt() {
         have(2, occurrence -> {});
         assertRefused(nodes.at(OPERATOR).jobs.delete("job"), Reason.DECLARED);

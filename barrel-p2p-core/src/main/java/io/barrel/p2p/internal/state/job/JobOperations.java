@@ -33,7 +33,8 @@ public record JobOperations(StatePorts ports, ScheduleEntryTable table, ClaimVie
             return Reason.NOT_SYNCHRONIZED.answer();
         }
         if (state == null || state.isDeletedJob()) {
-            return Reason.UNKNOWN_JOB.answer();
+            // A job has no state until its first election.
+            return (operation == Operation.DELETE && declaredHere ? Reason.DECLARED : Reason.UNKNOWN_JOB).answer();
         }
         List<Participant> nodes = claims.group(JobScheduler.NAMES.group(job)).participants();
         long now = ports.wallMillis().getAsLong();
