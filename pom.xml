@@ -66,11 +66,11 @@
 
         <spring-boot.version>4.1.4</spring-boot.version>
         <netty-incubator-quic.version>0.0.75.Final</netty-incubator-quic.version>
+        <!-- These two are relocated into the core. The compiler of Protocol Buffers has the version of the runtime. -->
         <bouncycastle.version>1.87</bouncycastle.version>
-        <!-- Of the compiler, and of the runtime that is relocated into the core. -->
         <protobuf.version>4.36.2</protobuf.version>
         <hash4j.version>0.31.0</hash4j.version>
-        <!-- Of Spring Cloud 2025.1.4. Not its bill of materials, which manages Bouncy Castle too. -->
+        <!-- Of Spring Cloud 2025.1.4. -->
         <spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
         <shedlock.version>7.10.0</shedlock.version>
         <db-scheduler.version>16.7.1</db-scheduler.version>
@@ -226,16 +226,6 @@
                         <artifactId>*</artifactId>
                     </exclusion>
                 </exclusions>
-            </dependency>
-            <dependency>
-                <groupId>org.bouncycastle</groupId>
-                <artifactId>bcprov-jdk18on</artifactId>
-                <version>${bouncycastle.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.bouncycastle</groupId>
-                <artifactId>bcpkix-jdk18on</artifactId>
-                <version>${bouncycastle.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.springframework.cloud</groupId>

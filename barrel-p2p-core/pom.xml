@@ -19,8 +19,8 @@
         <core.jvm/>
         <!-- Many tests wait for sockets and timers. -->
         <tests.forks>3</tests.forks>
-        <protobuf.package>io.barrel.p2p.internal.shaded.protobuf</protobuf.package>
-        <protobuf.relocated>${project.build.directory}/protobuf-java-${protobuf.version}-relocated.jar</protobuf.relocated>
+        <shaded.package>io.barrel.p2p.internal.shaded</shaded.package>
+        <shaded.directory>${project.build.directory}/shaded</shaded.directory>
     </properties>
 
     <dependencies>
@@ -112,11 +112,13 @@
             <classifier>windows-x86_64</classifier>
             <scope>runtime</scope>
         </dependency>
+        <!-- These two are relocated into this jar, see below. They are not passed on, but listed in the bill of materials. -->
         <dependency>
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcprov-jdk18on</artifactId>
+            <version>${bouncycastle.version}</version>
+            <scope>provided</scope>
         </dependency>
-        <!-- Relocated into this jar, see below. Not passed on, but listed in the bill of materials; the tests run released nodes with it. -->
         <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
@@ -141,10 +143,18 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <jvm>${core.jvm}</jvm>
+                    <!-- An application need not have it. -->
+                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on</classpathDependencyExcludes>
                     <systemPropertyVariables>
                         <!-- Fuzz tests replay their corpus among the other tests: no agent is to change the code under them. -->
                         <jazzer.hooks>false</jazzer.hooks>
                     </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on</classpathDependencyExcludes>
                 </configuration>
             </plugin>
             <plugin>
@@ -180,7 +190,7 @@
                 </dependencies>
                 <executions>
                     <execution>
-                        <id>relocate-protobuf</id>
+                        <id>relocate</id>
                         <phase>process-sources</phase>
                         <goals>
                             <goal>run</goal>
@@ -188,26 +198,40 @@
                         <configuration>
                             <target>
                                 <!-- The classes that we use, and what these need. The compiler reports one that is missing here. -->
-                                <echo file="${project.build.directory}/jarjar.rules">rule com.google.protobuf.** ${protobuf.package}.@1
+                                <echo file="${shaded.directory}/jarjar.rules">rule com.google.protobuf.** ${shaded.package}.protobuf.@1
 keep com.google.protobuf.Generated
 keep com.google.protobuf.GeneratedFile
 keep com.google.protobuf.GeneratedMessage
 keep com.google.protobuf.RuntimeVersion
 keep com.google.protobuf.UnsafeByteOperations
 keep com.google.protobuf.RepeatedFieldBuilder
-keep com.google.protobuf.MapEntry</echo>
+keep com.google.protobuf.MapEntry
+rule org.bouncycastle.** ${shaded.package}.bouncycastle.@1
+keep org.bouncycastle.asn1.ASN1Encoding
+keep org.bouncycastle.asn1.x500.X500NameBuilder
+keep org.bouncycastle.asn1.x509.V3TBSCertificateGenerator
+keep org.bouncycastle.asn1.x9.X9ObjectIdentifiers
+keep org.bouncycastle.crypto.signers.Ed25519Signer</echo>
+                                <!-- Only classes, so that no signature, service or resource comes along. -->
+                                <delete file="${shaded.directory}/original.jar"/>
+                                <zip destfile="${shaded.directory}/original.jar" compress="false">
+                                    <zipfileset src="${com.google.protobuf:protobuf-java:jar}" includes="com/google/protobuf/*.class"/>
+                                    <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="org/**/*.class"/>
+                                </zip>
                                 <java classname="com.eed3si9n.jarjar.Main" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                                     <jvmarg value="-XX:TieredStopAtLevel=1"/>
                                     <arg value="process"/>
-                                    <arg file="${project.build.directory}/jarjar.rules"/>
-                                    <arg file="${com.google.protobuf:protobuf-java:jar}"/>
-                                    <arg file="${protobuf.relocated}"/>
+                                    <arg file="${shaded.directory}/jarjar.rules"/>
+                                    <arg file="${shaded.directory}/original.jar"/>
+                                    <arg file="${shaded.directory}/relocated.jar"/>
                                 </java>
-                                <unzip src="${protobuf.relocated}" dest="${project.build.outputDirectory}">
-                                    <patternset includes="**/protobuf/*.class"/>
+                                <unzip src="${shaded.directory}/relocated.jar" dest="${project.build.outputDirectory}">
+                                    <patternset includes="**/*.class"/>
                                 </unzip>
                                 <replace dir="${project.build.directory}/generated-sources/protobuf" encoding="UTF-8"
-                                         token="com.google.protobuf" value="${protobuf.package}"/>
+                                         token="com.google.protobuf" value="${shaded.package}.protobuf"/>
+                                <!-- For the tests that run nodes of release 8, which need the library itself. -->
+                                <copy file="${org.bouncycastle:bcprov-jdk18on:jar}" tofile="${shaded.directory}/bcprov.jar"/>
                             </target>
                         </configuration>
                     </execution>
@@ -274,12 +298,6 @@ keep com.google.protobuf.MapEntry</echo>
                 <dependency>
                     <groupId>ch.qos.logback</groupId>
                     <artifactId>logback-classic</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <!-- Tests make certificates of other kinds with it. -->
-                <dependency>
-                    <groupId>org.bouncycastle</groupId>
-                    <artifactId>bcpkix-jdk18on</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

@@ -83,14 +83,6 @@
             <groupId>io.netty.incubator</groupId>
             <artifactId>netty-incubator-codec-classes-quic</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.bouncycastle</groupId>
-            <artifactId>bcprov-jdk18on</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.bouncycastle</groupId>
-            <artifactId>bcpkix-jdk18on</artifactId>
-        </dependency>
         <!-- For the comparison of the QUIC codecs. -->
         <dependency>
             <groupId>io.barrel.p2p</groupId>

@@ -46,9 +46,6 @@
                                         <exclude>com.google.protobuf</exclude>
                                         <exclude>org.bouncycastle</exclude>
                                     </excludes>
-                                    <includes>
-                                        <include>org.bouncycastle:bcprov-jdk18on</include>
-                                    </includes>
                                 </bannedDependencies>
                             </rules>
                         </configuration>

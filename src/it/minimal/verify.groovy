@@ -1,3 +1,4 @@
+import groovy.json.JsonSlurper
 import groovy.xml.XmlSlurper
 import java.util.zip.ZipFile
 
@@ -12,6 +13,7 @@ assert !log.contains('Tomcat') && !new File(basedir, 'target/data/store').exists
 // What would be published: the jars beside the one this project was built with, and the model it was built with.
 def root = basedir.toPath().resolve('../../../..')
 def modules = ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']
+def relocated = ['bcprov-jdk18on', 'protobuf-java']
 for (module in modules) {
     def installed = new File(localRepositoryPath, "io/barrel/p2p/$module").listFiles().find { it.directory }
     def entries = { String suffix ->
@@ -29,7 +31,7 @@ for (module in modules) {
     assert model.dependencies.dependency.size() > 0
     model.dependencies.dependency.each {
         assert it.version.text() ==~ /\d.+/
-        assert it.scope.text() in (it.artifactId == 'protobuf-java' ? ['provided'] : ['compile', 'runtime'])
+        assert it.scope.text() in (it.artifactId.text() in relocated ? ['provided'] : ['compile', 'runtime'])
     }
 }
 
@@ -39,6 +41,17 @@ def bom = new XmlSlurper().parse(new File(bomDirectory, "barrel-p2p-bom-${versio
 assert bom.parent.isEmpty() && bom.dependencies.isEmpty()
 assert bom.dependencyManagement.dependencies.dependency.collect { [it.artifactId, it.version]*.text() } ==
         (modules + 'barrel-p2p-spring-boot-starter-netty-quic').sort().collect { [it, version] }
+
+// The core's jar names each relocated library with its version, and has no file of theirs but relocated classes.
+new ZipFile(root.resolve("barrel-p2p-core/target/barrel-p2p-core-${version}.jar").toFile()).withCloseable { jar ->
+    def text = { String name -> jar.getInputStream(jar.getEntry(name)).getText('UTF-8') }
+    def components = new JsonSlurper().parseText(text('META-INF/sbom/barrel-p2p-core.cdx.json')).components
+    for (library in relocated) {
+        def listed = components.find { it.name == library }
+        assert listed.licenses && text("META-INF/licenses/${library}.txt").contains("$library $listed.version,")
+    }
+    assert jar.entries().collect { it.name }.findAll { it =~ /^(org|com)\/|java\.security|META-INF\/versions|\.(SF|RSA)$/ } == []
+}
 
 // The starter's Javadoc has a page for each documented type, and for no other top-level type.
 def documented = root.resolve('docs/reference/stability.md').toFile().readLines('UTF-8')

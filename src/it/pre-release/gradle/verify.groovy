@@ -25,5 +25,5 @@ project.run([example, older]) { nodes -> nodes*.awaitLog(' says hello') }
 def coreScript = script.replaceAll(/.*implementation\(.*springframework.*/, '').replace('barrel-p2p-spring-boot-starter-netty-quic', 'barrel-p2p-core')
 def core = project.gradle(project.folder('core', project.sources('oldest-versions-core') + ['build.gradle.kts': coreScript]))
 assert project.libraries(core).count { it.startsWith('netty-incubator-codec-native-quic') } == 5
-assert !project.libraries(core).any { it ==~ /netty-.*-4\.1\..*|protobuf-.*/ }
+assert !project.libraries(core).any { it ==~ /netty-.*-4\.1\..*|protobuf-.*|bcprov-.*/ }
 project.runShop([core, core])

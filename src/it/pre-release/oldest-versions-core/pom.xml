@@ -30,11 +30,6 @@
                 <scope>import</scope>
             </dependency>
             <dependency>
-                <groupId>org.bouncycastle</groupId>
-                <artifactId>bcprov-jdk18on</artifactId>
-                <version>1.79</version>
-            </dependency>
-            <dependency>
                 <groupId>com.dynatrace.hash4j</groupId>
                 <artifactId>hash4j</artifactId>
                 <version>0.20.0</version>

@@ -12,7 +12,7 @@
     <groupId>com.example</groupId>
     <artifactId>spring-cloud-2025.1.0</artifactId>
     <version>1</version>
-    <description>The shop beside a Spring Cloud that brings an older Bouncy Castle. Maven takes that of the dependency declared first.</description>
+    <description>The shop beside a Spring Cloud that brings an older Bouncy Castle. It keeps that version, whichever dependency is declared first.</description>
 
     <dependencyManagement>
         <dependencies>

@@ -228,10 +228,10 @@ class ArchitectureTests {
             .because("barrel-p2p-netty-quic compiles that package alone for the other QUIC codec");
 
     @ArchTest
-    static final ArchRule protocolBuffersAreTheRelocatedOnes = noClasses()
+    static final ArchRule librariesAreTheRelocatedOnes = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("com.google.protobuf..")
+            .resideInAnyPackage("com.google.protobuf..", "org.bouncycastle..")
             .because("the application may have another version, or none");
 
     @ArchTest

@@ -14,19 +14,22 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose class loader does not find one class. */
 class MissingClassTests extends LocalNodesTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"org.bouncycastle.asn1.x509.V3TBSCertificateGenerator", "io.netty.channel.WriteBufferWaterMark"})
-    void startFailsWithTheJarAndLeavesNothingOpen(String hidden) throws Exception {
+    @CsvSource({
+        "io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.V3TBSCertificateGenerator, target/classes",
+        "io.netty.channel.WriteBufferWaterMark, .jar"
+    })
+    void startFailsWithTheJarAndLeavesNothingOpen(String hidden, String location) throws Exception {
         try (Hiding loader = new Hiding(hidden)) {
             assertThatThrownBy(() -> loader.start(base, List.of()))
                     .cause()
-                    .hasMessageContainingAll("A class is missing or incompatible", hidden, ".jar")
+                    .hasMessageContainingAll("A class is missing or incompatible", hidden, location)
                     .extracting("kind")
                     .hasToString("INCOMPATIBLE_LIBRARY");
         }
@@ -37,7 +40,7 @@ class MissingClassTests extends LocalNodesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "org.bouncycastle.crypto.signers.Ed25519Signer",
+                "io.barrel.p2p.internal.shaded.bouncycastle.crypto.signers.Ed25519Signer",
                 "io.barrel.p2p.internal.io.quic.FrameReader",
                 "io.barrel.p2p.internal.io.quic.StreamPreamble",
                 "io.barrel.p2p.internal.io.quic.Authentication",

@@ -18,6 +18,7 @@ final class ReleasedCore extends URLClassLoader {
                 Release.PREVIOUS.name(),
                 new URL[] {
                     Release.PREVIOUS.unpackJar("core", directory).toUri().toURL(),
+                    Release.BOUNCY_CASTLE.toUri().toURL(),
                     StateNodeProgram.class.getProtectionDomain().getCodeSource().getLocation()
                 },
                 StateNode.class.getClassLoader());

@@ -31,6 +31,10 @@ public enum Release {
     /** The only one whose nodes can be in a cluster with current ones, and whose core and starter are kept. */
     public static final Release PREVIOUS = V_D4555CD;
 
+    /** What the previous release needs beside today's libraries. The core's build puts it there. */
+    public static final Path BOUNCY_CASTLE =
+            Path.of("../barrel-p2p-core/target/shaded/bcprov.jar").toAbsolutePath();
+
     private final String id;
 
     Release(String id) {
@@ -57,7 +61,7 @@ public enum Release {
     }
 
     /**
-     * The class path of this process, with modules of the release in the place of today's.
+     * The class path of this process, with modules of the release in the place of today's, and with its libraries.
      *
      * @param directory where their jars are unpacked
      * @param modules any class of today for each module's name
@@ -75,6 +79,7 @@ public enum Release {
             }
             entries.set(entries.indexOf(today), unpackJar(module.getKey(), directory));
         }
+        entries.add(BOUNCY_CASTLE);
         return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 

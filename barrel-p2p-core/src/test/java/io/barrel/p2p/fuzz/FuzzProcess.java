@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** Fuzzes one target after the other, each in a process of its own: there is one fuzzer to a process. */
 final class FuzzProcess {
 
+    /** No input gets past a signature by its coverage, so instrumenting this would only slow a target down. */
+    private static final String CRYPTOGRAPHY = "io.barrel.p2p.internal.shaded.bouncycastle.**";
+
     /** Jazzer's guards against injections, such as of SQL, of which there are none here: they double the start time. */
     private static final String SANITIZERS = Stream.of(
                     "BigDecimal",
@@ -115,6 +118,8 @@ final class FuzzProcess {
                 "--target_method=" + target.method(),
                 "--instrumentation_includes=io.barrel.p2p.**",
                 "--custom_hook_includes=io.barrel.p2p.**",
+                "--instrumentation_excludes=" + CRYPTOGRAPHY,
+                "--custom_hook_excludes=" + CRYPTOGRAPHY,
                 "--disabled_hooks=" + SANITIZERS,
                 "--reproducer_path=" + found,
                 "-artifact_prefix=" + found + "/",

@@ -46,7 +46,7 @@ class FuzzTargetTests {
 
     private static List<Class<?>> classes(Predicate<String> names) {
         return ReflectionSupport.findAllClassesInPackage("io.barrel.p2p", type -> true, names).stream()
-                .filter(type -> !type.getPackageName().matches(".+\\.(proto|shaded\\.protobuf)"))
+                .filter(type -> !type.getPackageName().matches(".+\\.(proto|shaded\\..+)"))
                 .toList();
     }
 

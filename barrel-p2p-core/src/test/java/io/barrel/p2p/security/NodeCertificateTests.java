@@ -9,7 +9,6 @@ import io.barrel.p2p.property.Inputs;
 import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -18,16 +17,12 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeCertificateTests {
 
@@ -56,29 +51,23 @@ class NodeCertificateTests {
                 .isEqualTo(Fingerprint.of(certificate.x509().getEncoded()));
     }
 
-    /** From 2050 on, a date has another encoding. */
+    /** The content that release 8 signs, in DER. From 2050 on, a date has another encoding. */
     @ParameterizedTest
-    @ValueSource(ints = {10, 36_500})
-    void contentIsThatOfTheBuilderWhichReleasesUsed(int days)
-            throws GeneralSecurityException, IOException, OperatorCreationException {
-        Duration validity = Duration.ofDays(days);
-        NodeCertificate certificate = NodeCertificate.generate(NodeId.of("orders@host-1"), NOW, validity, RANDOM);
-        X509Certificate x509 = certificate.x509();
-        X500Name name = new X500Name("CN=orders@host-1");
+    @CsvSource({
+        "10, d2, 301e170d3236303232383132303030305a170d3236303331313132303030305a",
+        "36500, d4, 3020170d3236303232383132303030305a180f32313236303230353132303030305a"
+    })
+    void contentIsThatOfTheReleases(int days, String length, String validity) throws GeneralSecurityException {
+        X509Certificate x509 = NodeCertificate.generate(NodeId.of("orders@host-1"), NOW, Duration.ofDays(days), RANDOM)
+                .x509();
+        HexFormat hex = HexFormat.of();
+        String serial = hex.formatHex(x509.getSerialNumber().toByteArray());
+        String algorithm = "300a06082a8648ce3d040302";
+        String name = "30183116301406035504030c0d6f726465727340686f73742d31";
+        String key = hex.formatHex(x509.getPublicKey().getEncoded());
 
-        byte[] expected = new JcaX509v3CertificateBuilder(
-                        name,
-                        x509.getSerialNumber(),
-                        Date.from(NOW.minus(Duration.ofDays(1))),
-                        Date.from(NOW.plus(validity)),
-                        name,
-                        x509.getPublicKey())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(certificate.privateKey()))
-                .toASN1Structure()
-                .getTBSCertificate()
-                .getEncoded();
-
-        assertThat(x509.getTBSCertificate()).isEqualTo(expected);
+        assertThat(hex.formatHex(x509.getTBSCertificate()))
+                .isEqualTo("3081" + length + "a0030201020210" + serial + algorithm + name + validity + name + key);
     }
 
     @Test

@@ -16,14 +16,8 @@ import java.util.stream.Stream;
 public final class Starts {
 
     /** In the paths of the starter and of what it brings. */
-    private static final List<String> BROUGHT = List.of(
-            "barrel-p2p-spring-boot-starter",
-            "barrel-p2p-core",
-            "netty-",
-            "bouncycastle",
-            "protobuf-",
-            "sqlite-",
-            "hash4j");
+    private static final List<String> BROUGHT =
+            List.of("barrel-p2p-spring-boot-starter", "barrel-p2p-core", "netty-", "sqlite-", "hash4j");
 
     private Starts() {}
 

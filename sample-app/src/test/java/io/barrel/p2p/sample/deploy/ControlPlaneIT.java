@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.barrel.testsupport.ChildProcess;
 import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Release;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -75,7 +76,7 @@ class ControlPlaneIT {
         URL driver = Driver.class.getProtectionDomain().getCodeSource().getLocation();
         script("build-image.sh")
                 .args(requireNonNull(System.getProperty("sample.jar")))
-                .args(Path.of(driver.toURI()).toString(), image.toString())
+                .args(Path.of(driver.toURI()).toString(), image.toString(), Release.BOUNCY_CASTLE.toString())
                 .succeed();
 
         List<DynamicTest> tests = new ArrayList<>();

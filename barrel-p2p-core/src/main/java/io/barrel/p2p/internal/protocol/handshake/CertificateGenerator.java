@@ -1,5 +1,19 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.ASN1Encodable;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.ASN1Encoding;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.ASN1Integer;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.DERBitString;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.DERSequence;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x500.X500Name;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x500.X500NameBuilder;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x500.style.BCStyle;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.TBSCertificate;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.Time;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import io.barrel.p2p.internal.shaded.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import io.barrel.p2p.security.NodeCertificate;
 import io.barrel.p2p.wire.NodeId;
 import java.io.ByteArrayInputStream;
@@ -17,27 +31,13 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1Encoding;
-import org.bouncycastle.asn1.ASN1Integer;
-import org.bouncycastle.asn1.DERBitString;
-import org.bouncycastle.asn1.DERSequence;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.X500NameBuilder;
-import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x509.TBSCertificate;
-import org.bouncycastle.asn1.x509.Time;
-import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
  * Generates the self-signed certificate of a node. A separate class, so that a node that has one need not load these
  * classes.
  *
- * <p>It uses the ASN.1 classes of {@code bcprov} rather than the builder of {@code bcpkix}: the two jars work together
- * only in the same version, and an application may bring another version of one of them.
+ * <p>It uses the ASN.1 classes of {@code bcprov} rather than the builder of {@code bcpkix}, which would have to be
+ * relocated too.
  */
 public final class CertificateGenerator {
 

@@ -1,10 +1,10 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
+import io.barrel.p2p.internal.shaded.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import io.barrel.p2p.internal.shaded.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
+import io.barrel.p2p.internal.shaded.bouncycastle.crypto.signers.Ed25519Signer;
 import io.barrel.p2p.security.PublicKey;
 import java.security.SecureRandom;
-import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
-import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
-import org.bouncycastle.crypto.signers.Ed25519Signer;
 
 /**
  * An Ed25519 key pair (RFC 8032) that identifies a node, with its succession from earlier keys. Immutable, safe for use

@@ -1,13 +1,13 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
 import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.internal.shaded.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
-import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 
 /**
  * Parses a public key in its common formats: 32 raw bytes, Base64 of them, or the DER and PEM that other tools write

@@ -22,9 +22,6 @@ record Keys(Path file) {
 
     static final String PASSWORD = "benchmarks";
 
-    /** The name in the certificate. */
-    static final String NAME = Certificate.NAME;
-
     private static final String TYPE = "PKCS12";
 
     /** Those in a directory. */
