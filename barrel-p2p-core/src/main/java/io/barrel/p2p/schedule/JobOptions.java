@@ -54,7 +54,10 @@ public final class JobOptions {
         return notLaterThan;
     }
 
-    /** The maximum number of attempts for an occurrence. */
+    /**
+     * The maximum number of attempts for an occurrence whose job fails. Even with 1, a run whose node dies or goes
+     * silent runs again.
+     */
     public int attempts() {
         return attempts;
     }

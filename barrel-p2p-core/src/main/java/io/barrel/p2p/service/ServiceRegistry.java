@@ -42,8 +42,8 @@ public interface ServiceRegistry {
     List<ServiceInstance> lookup(String service);
 
     /**
-     * This node if it offers the service. Otherwise the nearest member that does, by the round-trip time of current
-     * links, or a random one if there is no link. A suspected member only if all are suspected.
+     * This node if it offers the service. Otherwise the nearest member that offers it and to which this node has a
+     * link, by round-trip time, or a random one if there is no such link. A suspected member only if all are suspected.
      */
     Optional<ServiceInstance> whereis(String service);
 

@@ -28,9 +28,9 @@ import org.springframework.core.annotation.AliasFor;
  * Jakarta validator. If a method cannot be a listener, startup fails: {@link InvalidMethodException}.
  *
  * <p>The method may have any visibility, but must not be private if the bean is a proxy. Aspects apply unless the
- * method is final. A lazy bean is created by its first broadcast, and a prototype for each one; request- and
- * session-scoped beans cannot listen. Spring's {@code @Validated} in place of {@code @Valid} selects validation groups.
- * The log names the violated field and constraint, never the value.
+ * method is final or static; a static method draws no warning. A lazy bean is created by its first broadcast, and a
+ * prototype for each one; request- and session-scoped beans cannot listen. Spring's {@code @Validated} in place of
+ * {@code @Valid} selects validation groups. The log names the violated field and constraint, never the value.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

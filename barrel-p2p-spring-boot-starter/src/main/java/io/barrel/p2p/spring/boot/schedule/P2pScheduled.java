@@ -89,7 +89,10 @@ public @interface P2pScheduled {
      */
     boolean exactlyOnce() default false;
 
-    /** The maximum number of attempts for a run, 1 to 1,000. */
+    /**
+     * The maximum number of attempts for a run whose method fails, 1 to 1,000. Even with 1, a run whose node dies or
+     * goes silent runs again.
+     */
     int attempts() default 10;
 
     /** The delays between attempts. Later runs wait for them. */

@@ -13,8 +13,9 @@ import java.time.Duration;
  *   <li>{@link java.util.concurrent.CompletionStage} or {@link java.util.concurrent.CompletableFuture}: returns at
  *       once; completes with the result, or fails as below. Cancelling it cancels the call on the other node.
  *   <li>{@code void}: sends a one-way message with {@link io.barrel.p2p.service.ServiceRegistry#cast}, to the instance
- *       on this node or the nearest one. Returns at once. If the message does not arrive or its handler fails, this is
- *       only logged, at debug level. If this node has not started or joined yet, a warning is logged.
+ *       that {@link io.barrel.p2p.service.ServiceRegistry#whereis} chooses. Returns at once. If the message does not
+ *       arrive or its handler fails, this is only logged, at debug level. If this node has not started or joined yet, a
+ *       warning is logged.
  *   <li>Any other type: blocks until the result arrives. If the thread is interrupted, the method throws
  *       {@link java.util.concurrent.CancellationException} and the thread stays interrupted.
  *   <li>A {@code default} method runs locally, and may call the other methods.
@@ -23,9 +24,11 @@ import java.time.Duration;
  * <p>A call fails with {@link io.barrel.p2p.service.NoSuchServiceException},
  * {@link io.barrel.p2p.messaging.MessagingException}, or, if the reply does not fit the return type,
  * {@code tools.jackson.core.JacksonException}. If an argument cannot be serialized, the method throws that at once. An
- * exception that the method declares is thrown as the service has thrown it. Any other becomes a
- * {@link io.barrel.p2p.messaging.RemoteErrorException} with the name of its class, as does a call that the service
- * cannot read.
+ * exception that the method declares is thrown as the service has thrown it, under the conditions that
+ * {@link P2pService} names. Any other becomes a {@link io.barrel.p2p.messaging.RemoteErrorException} with the name of
+ * its class, as does a call that the service cannot read. So do exceptions that the client cannot create, such as
+ * Spring's {@code ResponseStatusException}, or {@code DuplicateKeyException} under {@code throws DataAccessException},
+ * and those that only {@code throws Exception} covers.
  *
  * <p>A call that was certainly not handled is retried on another instance. With {@link P2pIdempotent} on the method,
  * this also happens if it may have been handled: see {@link io.barrel.p2p.service.ServiceRegistry#callRepeatable}.
@@ -33,8 +36,8 @@ import java.time.Duration;
 public interface P2pClients {
 
     /**
-     * Creates a client that calls the instance on this node or the nearest one, with the timeout
-     * {@code barrel.p2p.service.timeout}.
+     * Creates a client that calls the instance on this node, or else the nearest one to which this node has a link,
+     * with the timeout {@code barrel.p2p.service.timeout}. See {@link io.barrel.p2p.service.ServiceRegistry#whereis}.
      *
      * @param type an interface
      * @param service the name of the service
