@@ -14,7 +14,7 @@ public enum CloseReason {
     REJECTED(4),
     /** The link belongs to an older incarnation of the peer. */
     STALE_INCARNATION(5),
-    /** The peer broke the protocol. */
+    /** The peer broke the protocol, a stream of the link failed, or there is no memory for a message. */
     PROTOCOL_ERROR(6),
     /** The peer did not read what was sent to it. */
     OVERFLOW(7),

@@ -11,7 +11,8 @@ public record RunResult(Kind kind, String error) {
     public static final RunResult DONE = new RunResult(Kind.DONE, "");
 
     /**
-     * The run was interrupted or never began, because this node stops or is too busy. It does not count as an attempt.
+     * The run was interrupted or never began, because this node stops, is too busy or has lost the lease. It does not
+     * count as an attempt.
      */
     public static final RunResult REQUEUED = new RunResult(Kind.REQUEUED, "");
 

@@ -10,9 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of the health indicator.
  *
- * @param minimumPeers Number of neighbours that the node needs; with fewer, its health is OUT_OF_SERVICE. A neighbour
- *     that is known to have stopped still counts. The first pod has no peer yet, so if the minimum is 1 and DNS lists
- *     only this pod for 30 s, it becomes ready anyway.
+ * @param minimumPeers Number of neighbours that the node needs; with fewer, its health is OUT_OF_SERVICE. This is no
+ *     quorum. A node seldom counts more neighbours than membership.active-size, so a higher value keeps it out of
+ *     service. A neighbour that is known to have stopped still counts. The first pod has no peer yet, so if the minimum
+ *     is 1 and DNS lists only this pod for 30 s, it becomes ready anyway.
  * @param isolated Health of a node whose neighbours have all fallen silent, as in a network partition. With up, such a
  *     node keeps serving alone.
  * @param readyDnsName DNS name that lists only the ready instances, such as that of a second headless service. It tells
