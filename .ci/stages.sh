@@ -1,5 +1,7 @@
 # shellcheck shell=bash
-# Sourced by .ci/run. Runs stages, also side by side, and reports their times. Their logs go to the directory $out.
+# Sourced by .ci/run and .ci/pre-release. Runs stages, also side by side, and reports their times. Their logs go to the directory $out.
+
+script=.ci/$(basename "$0")
 
 # Sets $all and $chosen from the arguments $2... The names of all stages are in $1.
 parse_arguments() {
@@ -12,7 +14,7 @@ parse_arguments() {
         elif [[ $argument != *' '* && " $stages " = *" $argument "* ]]; then
             chosen+=("$argument")
         else
-            printf 'Usage: .ci/run [--all] [STAGE...]\nThe stages are: %s\n' "$stages" >&2
+            printf '%s\nThe stages are: %s\n' "$(sed -n 's/^# Usage/Usage/p' "$script")" "$stages" >&2
             exit 2
         fi
     done
@@ -71,6 +73,20 @@ stop_background() {
     wait
 }
 
+# Notes that something ($1) does not run, because the machine lacks a program ($2).
+skip() {
+    echo "$1: $2" >>"$out/skipped"
+}
+
+# A test that is skipped for lack of a program says in its report what "is needed".
+report_skipped() {
+    {
+        [ ! -f "$out/skipped" ] || cat "$out/skipped"
+        { grep -rHE '<skipped.* need' --include='TEST-*.xml' ./*/target/*-reports 2>/dev/null || true; } |
+            sed -E 's/^[^:]*\.([A-Za-z]+)[^.:]*\.xml:.*(message="|Exception: )(Assumption failed: )?/\1: /; s/"( type=.*|\/?>)$//'
+    } | sort -u | sed 's/^/== Skipped: /'
+}
+
 # The processor time of a stage includes its child processes, except those that outlive their parent.
 report() {
     echo "== The slowest test classes, in seconds"
@@ -81,5 +97,6 @@ report() {
         BEGIN { printf row, "stage", "start", "elapsed", "processor", "result" }
         { printf row, $1, $2, $3, $4, $5; processor += $4 }
         END { printf row, "total", 0, elapsed, processor, "" }'
-    sed -nE "s|^([^ ]+) .* FAILED$|== \1 has failed. To repeat it: .ci/run ${all:+$all }\1|p" "$out/stages"
+    report_skipped
+    sed -nE "s|^([^ ]+) .* FAILED$|== \1 has failed. To repeat it: $script ${all:+$all }\1|p" "$out/stages"
 }

@@ -19,7 +19,9 @@ files.each { path, text ->
     file.setText(text, 'UTF-8')
 }
 
-def ports = [8080, 8081].collectEntries { port -> [(port): new ServerSocket(0).withCloseable { it.localPort }] }
+URL[] testSupport = [new File(basedir, '../../../../test-support/target/classes').toURI().toURL()]
+def reserved = new URLClassLoader(testSupport).loadClass('io.barrel.testsupport.Ports').reserve()
+def ports = [8080: reserved, 8081: reserved + 1]
 def commands = (page =~ /(?m)^\$ (.+)$/).collect { match ->
     ports.inject(match[1]) { command, port, free -> command.replace("$port", "$free") }
 }

@@ -69,6 +69,27 @@
                     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
                 </configuration>
             </plugin>
+            <!-- For Ports. The compiler takes from this folder only what is used. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>@project.basedir@/../../test-support/src/main/java</sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <testIncludes>com/example/**</testIncludes>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
 </project>

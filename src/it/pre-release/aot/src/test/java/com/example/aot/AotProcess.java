@@ -1,8 +1,8 @@
 package com.example.aot;
 
+import io.barrel.testsupport.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,9 +21,7 @@ final class AotProcess implements AutoCloseable {
     private final Process process;
 
     AotProcess(Path data, String contact) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        port = Ports.reserve();
         process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",

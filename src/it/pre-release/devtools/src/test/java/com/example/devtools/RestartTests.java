@@ -10,10 +10,9 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ class RestartTests {
     void start() throws IOException {
         observer = new SpringApplicationBuilder(DevtoolsApplication.class)
                 .run("--spring.devtools.restart.enabled=false", "--barrel.p2p.data-dir=" + data.resolve("observer"));
-        port = freePort();
+        port = Ports.reserve();
         developed = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
@@ -63,12 +62,6 @@ class RestartTests {
                 .redirectErrorStream(true)
                 .redirectOutput(new File("target/developed.log"))
                 .start();
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterEach

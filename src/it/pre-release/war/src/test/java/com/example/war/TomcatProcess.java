@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.annotation.Resource;
+import io.barrel.testsupport.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -58,12 +56,8 @@ final class TomcatProcess implements AutoCloseable {
                 Files.move(jar.toPath(), lib.resolve(jar.getName()));
             }
         }
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket tcp = new ServerSocket(0, 1, loopback);
-                DatagramSocket udp = new DatagramSocket(0, loopback)) {
-            httpPort = tcp.getLocalPort();
-            udpPort = udp.getLocalPort();
-        }
+        httpPort = Ports.reserve();
+        udpPort = httpPort + 1;
         process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
