@@ -20,7 +20,7 @@ class DependencyLicenceIT {
 
     /** Licences that ask nothing of an application but to be named. Of several, one will do. */
     private static final Set<String> FREE =
-            Set.of("Apache-2.0", "MIT", "MIT-0", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0", "Bouncy Castle Licence");
+            Set.of("Apache-2.0", "MIT", "MIT-0", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0");
 
     @Test
     void everyDependencyHasAFreeLicence() throws IOException {
