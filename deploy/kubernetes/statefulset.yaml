@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: barrel-p2p-peers
   replicas: 3
-  # Nodes can start in any order, and one that cannot start must not delay the others.
+  # A pod that cannot start must not delay the others.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
