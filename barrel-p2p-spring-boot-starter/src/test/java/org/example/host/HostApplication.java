@@ -5,5 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /** Each habit has a path that shows its effect. */
 @EnableAutoConfiguration
-@Import({RawFactoryBean.class, ServiceAdvice.class, EarlyLookup.class, Binders.class})
+@Import({RawFactoryBean.class, ServiceAdvice.class, EarlyLookup.class, EarlyBinding.class, Binders.class})
 public class HostApplication {}

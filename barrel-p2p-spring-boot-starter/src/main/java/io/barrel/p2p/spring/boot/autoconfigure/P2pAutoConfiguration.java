@@ -24,6 +24,7 @@ import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -37,6 +38,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.StringUtils;
@@ -51,8 +53,9 @@ import org.springframework.util.StringUtils;
 @Import(SecurityConfiguration.class)
 public final class P2pAutoConfiguration {
 
-    /** Static, because it is needed as soon as the first properties are bound. */
+    /** Static and infrastructure, because properties may be bound before all post-processors are registered. */
     @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static ConfigurationPropertiesBindHandlerAdvisor p2pWrittenValues(Environment environment) {
         return parent -> new PropertyBindHandler(parent, environment);
     }

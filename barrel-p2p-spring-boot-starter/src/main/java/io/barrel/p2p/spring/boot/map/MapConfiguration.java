@@ -16,6 +16,7 @@ import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -23,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -80,8 +82,9 @@ public final class MapConfiguration {
         return new LiveProperties(context, maps, properties.properties(), LiveProperties.CLOUD, node.problems());
     }
 
-    /** Static, because it is needed as soon as the first properties are bound. */
+    /** Static and infrastructure, because properties may be bound before all post-processors are registered. */
     @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static CopyOnWriteBinding p2pCopyOnWriteBinding() {
         return new CopyOnWriteBinding();
     }

@@ -15,6 +15,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.context.metrics.buffering.BufferingApplicationStartup;
 import org.springframework.boot.context.metrics.buffering.StartupTimeline.TimelineEvent;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
@@ -87,7 +88,8 @@ final class Probe {
         Object bean = beans.getSingleton(name);
         return bean instanceof BeanPostProcessor
                 || bean instanceof BeanFactoryPostProcessor
-                || bean instanceof EventListenerFactory;
+                || bean instanceof EventListenerFactory
+                || bean instanceof ConfigurationPropertiesBindHandlerAdvisor;
     }
 
     /** Whether the starter has declared the bean, or its class. */

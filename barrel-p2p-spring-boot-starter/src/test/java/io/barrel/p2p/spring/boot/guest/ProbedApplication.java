@@ -82,10 +82,10 @@ final class ProbedApplication implements AutoCloseable {
         return facts;
     }
 
-    /** The first lines of its warnings and errors, without numbers and identity hash codes. */
+    /** The first lines of its warnings and errors, without numbers, identity hash codes and lambdas' addresses. */
     List<String> warnings() {
         return Stream.concat(lines("WARN "), lines("ERROR "))
-                .map(line -> line.replaceAll("@\\p{XDigit}{5,8}\\b|\\b\\d+\\b", "#"))
+                .map(line -> line.replaceAll("@\\p{XDigit}{5,8}\\b|\\b0x\\p{XDigit}+|\\b\\d+\\b", "#"))
                 .distinct()
                 .toList();
     }
