@@ -31,6 +31,9 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
             "com.hazelcast.",
             "org.infinispan.spring.remote.");
 
+    /** The same for a local provider, such as Ehcache, and a shared one, such as Redisson. */
+    private static final String JCACHE = "org.springframework.cache.jcache.JCacheCacheManager";
+
     private final ConfigurableApplicationContext context;
     private final P2pCaches caches;
     private final boolean enabled;
@@ -55,15 +58,25 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
         if (event.getApplicationContext() == context && enabled) {
             for (LocalManager local : find()) {
                 caches.problems()
-                        .raise(ProblemCode.EVICTIONS_LOCAL.warning(
-                                local.cacheManager(),
-                                "Evictions from the cache manager " + local.cacheManager() + " (" + local.type()
-                                        + ") stay on this node, so other nodes keep stale values.",
-                                local.reason()
-                                        + ". If its caches are shared, or meant to be local, acknowledge this problem."
-                                        + " If that holds for all caches, set barrel.p2p.cache.enabled=false."));
+                        .raise(ProblemCode.EVICTIONS_LOCAL.warning(local.cacheManager(), cause(local), fix(local)));
             }
         }
+    }
+
+    private static String cause(LocalManager local) {
+        String manager = "the cache manager " + local.cacheManager() + " (" + local.type() + ")";
+        String evictions = local.type().equals(JCACHE)
+                ? "The starter cannot tell whether the JCache provider of " + manager
+                        + " is local. If it is, its evictions"
+                : "Evictions from " + manager;
+        return evictions + " stay on this node, so other nodes keep stale values.";
+    }
+
+    private static String fix(LocalManager local) {
+        return local.reason() + ". If its caches are shared, or meant to be local, acknowledge this problem: add "
+                + ProblemCode.EVICTIONS_LOCAL.id() + ":" + local.cacheManager()
+                + " to barrel.p2p.problems.acknowledged."
+                + " If that holds for all caches, set barrel.p2p.cache.enabled=false.";
     }
 
     List<LocalManager> find() {

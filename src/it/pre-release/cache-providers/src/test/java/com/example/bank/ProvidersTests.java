@@ -187,6 +187,20 @@ class ProvidersTests {
     }
 
     @Test
+    void warningOfAJCacheManagerAdmitsItsDoubtAndSaysHowToAcknowledgeIt(CapturedOutput output) throws IOException {
+        String unwrapped = "--barrel.p2p.cache.wrap=false";
+        ehcache().run(unwrapped).close();
+        assertThat(output.getOut())
+                .contains("cannot tell whether the JCache provider of the cache manager cacheManager")
+                .contains("add evictions_local:cacheManager to barrel.p2p.problems.acknowledged");
+
+        ehcache()
+                .run(unwrapped, "--barrel.p2p.problems.acknowledged=evictions_local:cacheManager")
+                .close();
+        assertThat(output.getOut()).contains("evictions_local:cacheManager is acknowledged");
+    }
+
+    @Test
     void readThroughLoaderIsReported(CapturedOutput output) {
         CacheManager loading =
                 new SpringCache2kCacheManager("loading").addCache("balances", cache -> cache.loader(key -> null));
