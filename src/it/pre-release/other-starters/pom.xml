@@ -20,12 +20,20 @@
         <module>data</module>
         <module>gateway</module>
         <module>jersey</module>
+        <module>mcp</module>
+        <module>pdf</module>
+        <module>signing</module>
+        <module>signing-fips</module>
+        <module>signing-old</module>
         <module>comparison</module>
     </modules>
 
     <properties>
         <java.version>17</java.version>
         <side>without</side>
+        <!-- A module declares this as its first dependency if it is also compared with the starter in that place. -->
+        <first.groupId>org.springframework.boot</first.groupId>
+        <first.artifactId>spring-boot-starter</first.artifactId>
     </properties>
 
     <dependencyManagement>
@@ -36,6 +44,11 @@
                 <version>2025.1.4</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+                <version>@project.version@</version>
             </dependency>
         </dependencies>
     </dependencyManagement>
@@ -67,15 +80,23 @@
 
     <profiles>
         <profile>
-            <id>with-starter</id>
+            <id>starter-first</id>
             <properties>
-                <side>with</side>
+                <side>first</side>
+                <first.groupId>io.barrel.p2p</first.groupId>
+                <first.artifactId>barrel-p2p-spring-boot-starter</first.artifactId>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Maven puts inherited dependencies behind a module's own. -->
+            <id>starter-last</id>
+            <properties>
+                <side>last</side>
             </properties>
             <dependencies>
                 <dependency>
                     <groupId>io.barrel.p2p</groupId>
                     <artifactId>barrel-p2p-spring-boot-starter</artifactId>
-                    <version>@project.version@</version>
                 </dependency>
             </dependencies>
         </profile>

@@ -10,10 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 import org.springframework.util.StringUtils;
 
-/** Each test compares the application of one module. The logs are in that module's {@code target/comparison}. */
+/**
+ * Each test compares the application of one module. The starter is its last dependency, unless the test has a parameter
+ * for that position. The logs are in the module's {@code target/comparison/<position>}.
+ */
 class OtherStartersTests {
 
     @AutoClose
@@ -80,18 +86,57 @@ class OtherStartersTests {
                 .answers("/article", "{\"name\":\"tea\"}"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "last"})
+    void mcp(String position) throws Exception {
+        run("mcp", position, comparison("mcp", position)
+                .properties("spring.ai.mcp.server.protocol=STATELESS")
+                .answers("/tool", "tea"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "last"})
+    void pdf(String position) throws Exception {
+        run("pdf", position, comparison("pdf", position).answers("/title", "invoice"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            signing,      first, org.bouncycastle.jce.provider.BouncyCastleProvider
+            signing,      last,  org.bouncycastle.jce.provider.BouncyCastleProvider
+            signing-old,  first, org.bouncycastle.jce.provider.BouncyCastleProvider
+            signing-old,  last,  org.bouncycastle.jce.provider.BouncyCastleProvider
+            signing-fips, first, org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider
+            signing-fips, last,  org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider
+            """)
+    void signing(String module, String position, String provider) throws Exception {
+        run(module, position, comparison(module, position)
+                .properties("signing.provider=" + provider)
+                .answers("/signature", "valid"));
+    }
+
     private String closedAddress() {
         return "127.0.0.1:" + closed.getLocalPort();
     }
 
     private static Comparison comparison(String module) throws IOException {
-        Path logs = target(module).resolve("comparison");
+        return comparison(module, "last");
+    }
+
+    /** A module such as {@code signing-old} has the application of {@code signing}. */
+    private static Comparison comparison(String module, String position) throws IOException {
+        Path logs = target(module).resolve("comparison").resolve(position);
         FileSystemUtils.deleteRecursively(logs);
-        return new Comparison("com.example." + module + "." + StringUtils.capitalize(module) + "Application", logs);
+        String name = module.split("-")[0];
+        return new Comparison("com.example." + name + "." + StringUtils.capitalize(name) + "Application", logs);
     }
 
     private static void run(String module, Comparison comparison) throws Exception {
-        comparison.run(classPath(module, "without"), classPath(module, "with"));
+        run(module, "last", comparison);
+    }
+
+    private static void run(String module, String position, Comparison comparison) throws Exception {
+        comparison.run(classPath(module, "without"), classPath(module, position));
     }
 
     private static String classPath(String module, String side) throws IOException {
