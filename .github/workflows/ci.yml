@@ -95,7 +95,7 @@ jobs:
           export PATH=$HOME/.cache/barrel-p2p/kubernetes/bin:$PATH
           ARM_JAVA=$(.ci/install-arm-jre)
           export ARM_JAVA JDK21_HOME=$JAVA_HOME_21_X64
-          MYSQLD=$HOME/.cache/barrel-p2p/mysql/bin/mysqld ./mvnw -B -Ppre-release verify
+          .ci/pre-release
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
