@@ -139,7 +139,9 @@ class Project {
         println "The jar has $base bytes. The starter adds ${whole.length() - base}, and ${small.length() - base} for one platform."
 
         def stated = (source('docs/how-to/packaging.md').getText('UTF-8') =~ /(\d+) MB/).collect { it[1] as long }
-        assert [whole, small].collect { Math.round((it.length() - base) / 1e6d) } == stated
+        assert stated.size() == 2
+        // Maven's and Gradle's jars differ a little, and may round to different numbers.
+        [whole, small].eachWithIndex { jar, i -> assert Math.abs((jar.length() - base) / 1e6d - stated[i]) < 1 }
         assert !libraries(small).any { it.contains('incubator') }
         assert classPath(small).findAll { it ==~ /.+\.(so|dll|dylib|jnilib)/ }.sort() == [
             'META-INF/native/libnetty_quiche42_linux_x86_64.so',
