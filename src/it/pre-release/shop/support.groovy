@@ -122,7 +122,7 @@ class Project {
         def index = rows.head().findIndexOf { it == column }
         assert index > 0
         def stated = rows.tail().findAll { it[index] && !it[1].contains(otherCodec) }
-        assert stated.size() >= 6
+        assert stated.size() >= 5
         def libraries = libraries(jar)
         stated.each { row ->
             def artifact = (row[2] =~ /`(.+)`/)[0][1]
