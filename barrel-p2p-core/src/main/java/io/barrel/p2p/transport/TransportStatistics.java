@@ -13,7 +13,7 @@ package io.barrel.p2p.transport;
  * @param handshakesShed inbound connections refused because too many were pending or waited to be read
  * @param preambleDropped streams refused because of their preamble
  * @param packetsSent packets sent on links
- * @param packetsLost packets of links that the peer did not acknowledge in time
+ * @param packetsLost packets of links that the peer did not acknowledge, although it acknowledged later ones
  * @param loopNanos processor time of the network thread; 0 if the JVM does not measure it
  */
 public record TransportStatistics(
