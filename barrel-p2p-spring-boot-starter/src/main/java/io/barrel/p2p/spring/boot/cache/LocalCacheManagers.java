@@ -73,9 +73,9 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
     }
 
     private static String fix(LocalManager local) {
-        return local.reason() + ". If its caches are shared, or meant to be local, acknowledge this problem: add "
+        return local.reason() + ". If its caches are shared, or meant to be local, acknowledge this problem: add '"
                 + ProblemCode.EVICTIONS_LOCAL.id() + ":" + local.cacheManager()
-                + " to barrel.p2p.problems.acknowledged."
+                + "' to barrel.p2p.problems.acknowledged."
                 + " If that holds for all caches, set barrel.p2p.cache.enabled=false.";
     }
 

@@ -192,7 +192,7 @@ class ProvidersTests {
         ehcache().run(unwrapped).close();
         assertThat(output.getOut())
                 .contains("cannot tell whether the JCache provider of the cache manager cacheManager")
-                .contains("add evictions_local:cacheManager to barrel.p2p.problems.acknowledged");
+                .contains("add 'evictions_local:cacheManager' to barrel.p2p.problems.acknowledged");
 
         ehcache()
                 .run(unwrapped, "--barrel.p2p.problems.acknowledged=evictions_local:cacheManager")
