@@ -2,9 +2,10 @@
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
-# Reserves 70% of a machine.
+# Reserves 70% of a machine. Without the dashes, kubectl 1.32 takes the text for JSON.
 fill() {
-    kubectl create -f - &>> "$LOGS/kubectl.log" <<< "{apiVersion: v1, kind: Pod, metadata: {name: other-$1},
+    kubectl create -f - &>> "$LOGS/kubectl.log" <<< "---
+        {apiVersion: v1, kind: Pod, metadata: {name: other-$1},
         spec: {nodeName: $1, containers: [{name: other, image: 'other:missing', resources: {requests: {cpu: 5600m, memory: 11Gi}}}]}}" ||
         fail "$1 cannot be filled"
 }
