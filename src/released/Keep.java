@@ -34,6 +34,7 @@ import jdk.internal.org.objectweb.asm.tree.MethodNode;
  * <pre>
  * api/ARTIFACT.jar   the documented API without code: what programs were compiled with
  * core.jar.gz        the core without debug information: runs as a node of the release
+ * netty-quic.jar.gz  the same for the maintained codec, which works only with the core of its release
  * starter.jar.gz     the starter without its console: runs with that core as an application of the release
  * </pre>
  */
@@ -70,9 +71,11 @@ final class Keep {
             keep.api(classes(jar(jars, artifact))).forEach((name, type) -> api.put(name + ".class", bytes(type)));
             write(api, 9, Files.newOutputStream(kept.resolve("api/" + artifact + ".jar")));
         }
-        Map<String, byte[]> core = files(jar(jars, ARTIFACTS.get(0)));
-        core.replaceAll((name, file) -> name.endsWith(".class") ? bytes(node(file, 0)) : file);
-        compress(core, kept.resolve("core.jar.gz"));
+        for (String module : List.of("core", "netty-quic")) {
+            Map<String, byte[]> code = files(jar(jars, "barrel-p2p-" + module));
+            code.replaceAll((name, file) -> name.endsWith(".class") ? bytes(node(file, 0)) : file);
+            compress(code, kept.resolve(module + ".jar.gz"));
+        }
         // Spring needs the names of parameters, which count as debug information.
         Map<String, byte[]> starter = files(jar(jars, ARTIFACTS.get(1)));
         starter.keySet().removeIf(name -> name.contains("/console/"));

@@ -18,6 +18,7 @@ cp -r app postgresql.jar previous
 cp "$4" previous/bcprov.jar
 sed 's/:postgresql.jar/&:bcprov.jar/' options > previous/options
 zcat "$released"/*/core.jar.gz > previous/app/lib/barrel-p2p-core-*.jar
+zcat "$released"/*/netty-quic.jar.gz > previous/app/lib/barrel-p2p-netty-quic-*.jar
 zcat "$released"/*/starter.jar.gz > previous/app/lib/barrel-p2p-spring-boot-starter-*.jar
 
 # These files answer the probes of a pod without the starter.
