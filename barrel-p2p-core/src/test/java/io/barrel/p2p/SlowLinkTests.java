@@ -24,18 +24,12 @@ class SlowLinkTests extends LocalNodesTest {
         LocalNode a = start("a");
         LocalNode b = start("b");
         int port = Integer.parseInt(a.contact().replaceAll(".*:", ""));
-        UdpRelay.Loss slow = new UdpRelay.Loss() {
-            @Override
-            public boolean drops(boolean toServer, int number) {
-                return false;
-            }
-
-            @Override
-            public boolean drops(boolean toServer, int number, byte[] datagram) {
+        UdpRelay.Loss slow = (toServer, number, datagram) -> {
+            if (toServer) {
                 // At most 5 MB a second.
                 LockSupport.parkNanos(200L * datagram.length);
-                return false;
             }
+            return false;
         };
         try (UdpRelay relay = new UdpRelay(new PeerAddress("127.0.0.1", port), slow)) {
             b.p2p.membership().join("127.0.0.1:" + relay.address().port());

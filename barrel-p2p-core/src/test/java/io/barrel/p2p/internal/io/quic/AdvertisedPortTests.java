@@ -21,7 +21,7 @@ class AdvertisedPortTests {
     @Test
     void peersThatLearnOfANodeDialItAtThePortItAdvertises(@TempDir Path base) throws SocketException {
         PeerAddress inside = new PeerAddress("127.0.0.1", Ports.reserve());
-        try (UdpRelay outside = new UdpRelay(inside, (toServer, number) -> false);
+        try (UdpRelay outside = new UdpRelay(inside, (toServer, number, datagram) -> false);
                 LocalNode contact = new LocalNode(base, "contact", builder -> builder).start();
                 LocalNode peer = new LocalNode(base, "peer", to(contact)).start()) {
             await().atMost(AWAIT_TIMEOUT)

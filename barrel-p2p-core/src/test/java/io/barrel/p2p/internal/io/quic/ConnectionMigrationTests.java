@@ -206,7 +206,7 @@ class ConnectionMigrationTests {
         AtomicInteger toLose = new AtomicInteger();
         try (UdpRelay relay = new UdpRelay(
                 b.address(),
-                (toServer, number) -> toServer && toLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0)) {
+                (toServer, number, datagram) -> toServer && toLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0)) {
             Link link = a.link(b, relay.address());
             toLose.set(2);
 

@@ -43,7 +43,7 @@ class DatagramRelayTests {
 
     @Test
     void nodeIsReachedWhereItsRelayTakesPackets() {
-        try (UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> false);
+        try (UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> false);
                 TransportTestNode a = dialler((node, address) ->
                         Optional.of(relay.address()).filter(at -> node.equals(B) && address.equals(ADVERTISED)))) {
             dial(a, ADVERTISED);
@@ -79,7 +79,7 @@ class DatagramRelayTests {
                 return Optional.of(Duration.ofMillis(node.equals(B) ? 123 : 456));
             }
         };
-        try (UdpRelay silent = new UdpRelay(b.address(), (toServer, number) -> true);
+        try (UdpRelay silent = new UdpRelay(b.address(), (toServer, number, datagram) -> true);
                 TransportTestNode a = dialler(shortTimeout)) {
             dial(a, silent.address());
 

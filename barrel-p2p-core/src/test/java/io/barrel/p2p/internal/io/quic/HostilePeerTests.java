@@ -232,7 +232,7 @@ class HostilePeerTests {
                 TransportTestNode honest = TransportTestNode.start("honest");
                 TransportTestNode b =
                         TransportTestNode.named("b").pending(60, 20).start();
-                UdpRelay oneWay = new UdpRelay(b.address(), (toServer, number) -> !toServer)) {
+                UdpRelay oneWay = new UdpRelay(b.address(), (toServer, number, datagram) -> !toServer)) {
             for (int i = 0; i < 500; i++) {
                 flood.dial(oneWay.address(), false, 4_000);
             }

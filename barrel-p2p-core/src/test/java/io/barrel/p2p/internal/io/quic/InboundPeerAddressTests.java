@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -33,20 +34,12 @@ class InboundPeerAddressTests {
                         DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                 TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay relay = new UdpRelay(b.address(), new UdpRelay.Loss() {
-                    @Override
-                    public boolean drops(boolean toServer, int number) {
-                        return false;
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> {
+                    PeerAddress to = copied.get();
+                    if (toServer && to != null) {
+                        sent.addAndGet(send(observer, datagram, to));
                     }
-
-                    @Override
-                    public boolean drops(boolean toServer, int number, byte[] datagram) {
-                        PeerAddress to = copied.get();
-                        if (to != null) {
-                            sent.addAndGet(send(observer, datagram, to));
-                        }
-                        return false;
-                    }
+                    return false;
                 })) {
             observer.configureBlocking(false);
             Link link = a.link(b, relay.address());
@@ -110,18 +103,24 @@ class InboundPeerAddressTests {
         return bytes;
     }
 
-    /** After it has proved its first address: the server takes its token from there only. */
+    /**
+     * After it has proved its first address: the server takes its token from there only. So packets count from the
+     * server's first that is no Retry. The maintained codec gets two Retry packets, as its ClientHello takes two.
+     */
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 6, 8})
+    @ValueSource(ints = {0, 1, 3, 5})
     @Tag("long")
     @Tag("extended")
     void peerMayMoveWhileItIsAuthenticated(int packet) {
         CompletableFuture<UdpRelay> relay = new CompletableFuture<>();
+        AtomicInteger counted = new AtomicInteger();
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b =
                         TransportTestNode.named("b").pending(256, 0).start();
-                UdpRelay nat = new UdpRelay(b.address(), (toServer, number) -> {
-                    if (number == packet) {
+                UdpRelay nat = new UdpRelay(b.address(), (toServer, number, datagram) -> {
+                    boolean isRetry = (datagram[0] & 0xf0) == 0xf0;
+                    boolean counts = counted.get() > 0 || (!toServer && !isRetry);
+                    if (counts && counted.getAndIncrement() == packet) {
                         relay.join().rebind();
                     }
                     return false;

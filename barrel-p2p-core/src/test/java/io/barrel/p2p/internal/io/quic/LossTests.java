@@ -38,7 +38,7 @@ class LossTests {
     void silentPeerIsLostOnBothSidesOfAWatchedLink() {
         try (TransportTestNode a = TransportTestNode.startImpatient("a");
                 TransportTestNode b = TransportTestNode.startImpatient("b");
-                UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> false)) {
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> false)) {
             Link ours = a.link(b, relay.address());
             Link theirs = b.lastLink();
             a.run(() -> ours.watch(true));
@@ -56,7 +56,7 @@ class LossTests {
         try (TransportTestNode a = TransportTestNode.startImpatient("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Probe probe;
-            try (UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> false)) {
+            try (UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> false)) {
                 Link link = a.link(b, relay.address());
                 a.run(() -> link.watch(true));
                 relay.cut();
@@ -99,7 +99,7 @@ class LossTests {
                         .idleTimeout(Duration.ofMillis(200))
                         .start();
                 TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> false)) {
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> false)) {
             Link watched = a.link(b, relay.address());
             Link other = a.link(b, relay.address());
             a.run(() -> {
@@ -171,11 +171,6 @@ class LossTests {
         private @Nullable ByteBuffer first;
 
         @Override
-        public boolean drops(boolean toServer, int number) {
-            return false;
-        }
-
-        @Override
         public boolean drops(boolean toServer, int number, byte[] datagram) {
             boolean longHeader = datagram[0] < 0;
             if (!toServer || !longHeader) {
@@ -194,7 +189,7 @@ class LossTests {
     void handshakeSurvivesTheLossOfAnyOnePacket(int lost) {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> number == lost)) {
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> number == lost)) {
             Link link = a.link(b, relay.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[] {1});
             b.send(b.lastLink(), Protocols.MEMBERSHIP, new byte[] {2});
@@ -222,7 +217,7 @@ class LossTests {
     void framesArriveInOrderOverALossyPath() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> number % 9 == 8)) {
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> number % 9 == 8)) {
             Link link = a.link(b, relay.address());
             int count = 300;
             a.run(() -> {
@@ -243,7 +238,7 @@ class LossTests {
     void lostGoodbyeStillClosesBothEnds() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.startImpatient("b");
-                UdpRelay relay = new UdpRelay(b.address(), (toServer, number) -> false)) {
+                UdpRelay relay = new UdpRelay(b.address(), (toServer, number, datagram) -> false)) {
             Link link = a.link(b, relay.address());
             Link theirs = b.lastLink();
             b.run(() -> theirs.watch(true));

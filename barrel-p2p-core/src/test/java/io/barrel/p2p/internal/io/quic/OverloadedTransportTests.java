@@ -29,7 +29,7 @@ class OverloadedTransportTests {
     void dialWaitsWhileResponsesAreSlow() {
         try (TransportTestNode server = TransportTestNode.start("server");
                 TransportTestNode client = TransportTestNode.start("client");
-                UdpRelay path = new UdpRelay(server.address(), (toServer, number) -> true)) {
+                UdpRelay path = new UdpRelay(server.address(), (toServer, number, datagram) -> true)) {
             client.minIdleMillis = HOUR_MILLIS;
 
             client.dial(path.address(), false, 100);
@@ -64,7 +64,7 @@ class OverloadedTransportTests {
     void silentLinkStaysWhileResponsesAreSlow() {
         try (TransportTestNode server = TransportTestNode.start("server");
                 TransportTestNode client = TransportTestNode.startImpatient("client");
-                UdpRelay path = new UdpRelay(server.address(), (toServer, number) -> false)) {
+                UdpRelay path = new UdpRelay(server.address(), (toServer, number, datagram) -> false)) {
             Link link = client.link(server, path.address());
             client.minIdleMillis = HOUR_MILLIS;
             path.cut();
@@ -113,7 +113,7 @@ class OverloadedTransportTests {
                 TransportTestNode healthy = TransportTestNode.start("healthy")) {
             PeerAddress address = new PeerAddress("127.0.0.1", server.address().port());
             silent.authenticator.silent = true;
-            try (UdpRelay oneWay = new UdpRelay(address, (toServer, number) -> !toServer)) {
+            try (UdpRelay oneWay = new UdpRelay(address, (toServer, number, datagram) -> !toServer)) {
                 for (int i = 1; i <= 24; i++) {
                     int pending = i;
                     if (i <= 4) {

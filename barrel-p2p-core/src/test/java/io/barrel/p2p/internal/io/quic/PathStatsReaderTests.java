@@ -60,7 +60,7 @@ class PathStatsReaderTests {
     void lossesAreCountedAndRemainWhenTheLinkHasEnded() {
         AtomicBoolean lossy = new AtomicBoolean();
         try (UdpRelay relay =
-                new UdpRelay(b.address(), (toServer, number) -> lossy.get() && toServer && number % 5 == 0)) {
+                new UdpRelay(b.address(), (toServer, number, datagram) -> lossy.get() && toServer && number % 5 == 0)) {
             Link link = a.link(b, relay.address());
             lossy.set(true);
             sendMuch(link);
@@ -89,7 +89,7 @@ class PathStatsReaderTests {
 
     @Test
     void addressIsWhereAPeerBehindANatIsNow() {
-        try (UdpRelay nat = new UdpRelay(b.address(), (toServer, number) -> false)) {
+        try (UdpRelay nat = new UdpRelay(b.address(), (toServer, number, datagram) -> false)) {
             Link link = a.link(b, nat.address());
             Link theirs = b.lastLink();
             Optional<PeerAddress> before = path(b, theirs).address();

@@ -130,7 +130,7 @@ class RelayAttackTests {
         AtomicInteger lost = new AtomicInteger();
         for (int packet = 0; packet < 14; packet++) {
             int unlucky = packet;
-            UdpRelay relay = fixture.relay(AttackFixture.address(node), (toServer, number) -> {
+            UdpRelay relay = fixture.relay(AttackFixture.address(node), (toServer, number, datagram) -> {
                 if (number == unlucky) {
                     lost.incrementAndGet();
                 }

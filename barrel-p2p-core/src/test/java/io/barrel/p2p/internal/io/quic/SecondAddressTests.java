@@ -40,8 +40,8 @@ class SecondAddressTests {
         try (TransportTestNode a =
                         TransportTestNode.named("a").bindAddress("0.0.0.0").start();
                 TransportTestNode b = TransportTestNode.start("b");
-                UdpRelay firewall =
-                        new UdpRelay(new PeerAddress("127.0.1.1", a.address().port()), (toServer, number) -> false)) {
+                UdpRelay firewall = new UdpRelay(
+                        new PeerAddress("127.0.1.1", a.address().port()), (toServer, number, datagram) -> false)) {
             Link link = b.link(a, firewall.address());
             firewall.rebind();
             b.send(link, Protocols.MEMBERSHIP, new byte[100_000]);

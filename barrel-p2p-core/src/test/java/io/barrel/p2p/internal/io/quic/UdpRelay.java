@@ -21,12 +21,7 @@ public final class UdpRelay implements AutoCloseable {
 
     /** Which datagrams are lost. */
     public interface Loss {
-        boolean drops(boolean toServer, int number);
-
-        /** The same for a rule that inspects what is sent to the server. */
-        default boolean drops(boolean toServer, int number, byte[] datagram) {
-            return drops(toServer, number);
-        }
+        boolean drops(boolean toServer, int number, byte[] datagram);
     }
 
     private final DatagramSocket front = socket();
@@ -51,7 +46,7 @@ public final class UdpRelay implements AutoCloseable {
 
     /** From now on nothing passes. */
     void cut() {
-        loss = (toServer, number) -> true;
+        loss = (toServer, number, datagram) -> true;
     }
 
     /** The server sees another port of the client from now on. */
@@ -65,8 +60,7 @@ public final class UdpRelay implements AutoCloseable {
         DatagramPacket packet = packet();
         front.receive(packet);
         client = packet.getSocketAddress();
-        byte[] datagram = Arrays.copyOf(packet.getData(), packet.getLength());
-        if (!loss.drops(true, forwarded.getAndIncrement(), datagram)) {
+        if (!drops(true, packet)) {
             packet.setSocketAddress(server);
             back.send(packet);
         }
@@ -76,10 +70,14 @@ public final class UdpRelay implements AutoCloseable {
         DatagramPacket packet = packet();
         back.receive(packet);
         SocketAddress to = client;
-        if (to != null && !loss.drops(false, forwarded.getAndIncrement())) {
+        if (to != null && !drops(false, packet)) {
             packet.setSocketAddress(to);
             front.send(packet);
         }
+    }
+
+    private boolean drops(boolean toServer, DatagramPacket packet) {
+        return loss.drops(toServer, forwarded.getAndIncrement(), Arrays.copyOf(packet.getData(), packet.getLength()));
     }
 
     private static DatagramPacket packet() {
