@@ -993,7 +993,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What `.ci/run` always leaves out: the tag pre-release, more and new seeds, each QUIC codec alone, Java 21, src/it/pre-release. ./mvnw -Ppre-release verify -->
+            <!-- What `.ci/run` always leaves out: the tag pre-release, more and new seeds, each QUIC codec alone, Java 21, src/it/pre-release. `.ci/pre-release` runs it in stages. -->
             <id>pre-release</id>
             <properties>
                 <tests.included>pre-release,seeds,property</tests.included>

@@ -91,7 +91,7 @@ jobs:
         run: |
           .ci/check-bundle
           apt-get install -y --no-install-recommends jq openssl python3
-          micromamba create -q -y -p "$HOME/.cache/barrel-p2p/kubernetes" -c conda-forge kubernetes-server kubernetes-client etcd coredns
+          micromamba create -q -y -p "$HOME/.cache/barrel-p2p/kubernetes" -c conda-forge kubernetes-server kubernetes-client etcd coredns docker-compose=1.29.2
           export PATH=$HOME/.cache/barrel-p2p/kubernetes/bin:$PATH
           ARM_JAVA=$(.ci/install-arm-jre)
           export ARM_JAVA JDK21_HOME=$JAVA_HOME_21_X64
