@@ -48,7 +48,12 @@
         <!-- The version of all modules. -->
         <revision>0.1.0-SNAPSHOT</revision>
         <!-- Counts releases, because the first ones share a version. Nodes report both, as version+number. -->
-        <release.number>9</release.number>
+        <release.number>10</release.number>
+        <!-- The API of the last release that this one removes or changes, each with an upgrade step in the changelog. japicmp and ReleasedApiTests
+             pass over these names, and src/released/keep deletes them. Each has a line, without spaces or type arguments, that ends in a semicolon:
+             io.barrel.p2p.Type;  io.barrel.p2p.Type#CONSTANT;  io.barrel.p2p.Type$Nested#method(java.lang.String,int);  io.barrel.p2p.Type#Type(long); -->
+        <released.removals>
+        </released.removals>
         <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
         <owner.name/>
         <owner.email/>
@@ -427,126 +432,26 @@
                         </execution>
                     </executions>
                 </plugin>
-                <!-- Fails on what breaks a program that was written against a release; src/released/keep made the jars. -->
+                <!-- Fails on what breaks a program that was written against the last release; src/released/keep made the jars. -->
                 <plugin>
                     <groupId>com.github.siom79.japicmp</groupId>
                     <artifactId>japicmp-maven-plugin</artifactId>
                     <version>0.27.0</version>
                     <executions>
                         <execution>
-                            <id>api-of-99ba390</id>
+                            <id>released-api</id>
                             <phase>package</phase>
                             <goals>
                                 <goal>cmp</goal>
                             </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/99ba390/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-e3651f1</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/e3651f1/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-1538250</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/1538250/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-3bbcb1f</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/3bbcb1f/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-673e330</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/673e330/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-43d6d32</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/43d6d32/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-a748a56</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/a748a56/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>api-of-d4555cd</id>
-                            <phase>package</phase>
-                            <goals>
-                                <goal>cmp</goal>
-                            </goals>
-                            <configuration>
-                                <oldVersion>
-                                    <file>
-                                        <path>${maven.multiModuleProjectDirectory}/src/released/d4555cd/api/${project.artifactId}.jar</path>
-                                    </file>
-                                </oldVersion>
-                            </configuration>
                         </execution>
                     </executions>
                     <configuration>
+                        <oldVersion>
+                            <file>
+                                <path>${maven.multiModuleProjectDirectory}/src/released/api/${project.artifactId}.jar</path>
+                            </file>
+                        </oldVersion>
                         <newVersion>
                             <file>
                                 <path>${project.build.directory}/${project.build.finalName}.jar</path>
@@ -556,14 +461,7 @@
                             <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                             <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                             <excludes>
-                                <!-- Package-private in e3651f1, or inside a class that is, so no program can call them. -->
-                                <exclude>io.barrel.p2p.spring.boot.cache.CachesDescriptor$Cached</exclude>
-                                <exclude>io.barrel.p2p.discovery.FileDiscovery#outdated()</exclude>
-                                <exclude>io.barrel.p2p.schedule.TopicStatus#TopicStatus(java.lang.String,java.util.List,java.util.Collection,java.util.List,long)</exclude>
-                                <!-- Internal. No documented method returns it; only the deprecated StoreStatus.opened takes it, inside a list. -->
-                                <exclude>io.barrel.p2p.replica.ReplicaEntry</exclude>
-                                <!-- For the test kit. No release has documented NodeRuntime, which is below internal. -->
-                                <exclude>io.barrel.p2p.BarrelP2p#create(io.barrel.p2p.BarrelP2pConfig,io.barrel.p2p.engine.NodeRuntime)</exclude>
+                                <exclude>${released.removals}</exclude>
                             </excludes>
                             <overrideCompatibilityChangeParameters>
                                 <!-- An attribute of an annotation, which japicmp takes for abstract even where it has a default. -->

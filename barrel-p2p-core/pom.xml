@@ -230,8 +230,6 @@ keep org.bouncycastle.crypto.signers.Ed25519Signer</echo>
                                 </unzip>
                                 <replace dir="${project.build.directory}/generated-sources/protobuf" encoding="UTF-8"
                                          token="com.google.protobuf" value="${shaded.package}.protobuf"/>
-                                <!-- For the tests that run nodes of release 8, which need the library itself. -->
-                                <copy file="${org.bouncycastle:bcprov-jdk18on:jar}" tofile="${shaded.directory}/bcprov.jar"/>
                             </target>
                         </configuration>
                     </execution>

@@ -28,8 +28,8 @@ import jdk.internal.org.objectweb.asm.tree.InnerClassNode;
 import jdk.internal.org.objectweb.asm.tree.MethodNode;
 
 /**
- * Extracts from the published jars of a release what later builds are tested against. The script beside it runs it, and
- * gives each release a directory of its own:
+ * Extracts from the published jars of a release what later builds are tested against. The script beside it runs it,
+ * and it replaces these files:
  *
  * <pre>
  * api/ARTIFACT.jar   the documented API without code: what programs were compiled with

@@ -1,4 +1,4 @@
-# Usage: build-image.sh SAMPLE_JAR POSTGRESQL_DRIVER DIRECTORY BOUNCY_CASTLE
+# Usage: build-image.sh SAMPLE_JAR POSTGRESQL_DRIVER DIRECTORY
 # Fills the directory that the pods see as /srv/app. The archive of classes halves the processor time of a start.
 set -euo pipefail
 released=$(cd "$(dirname "$0")"/../../../../src/released && pwd)
@@ -12,14 +12,12 @@ echo "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp app/app.jar:postgres
     io.barrel.p2p.sample.SampleApplication --server.port=0
 echo "-XX:SharedArchiveFile=classes.jsa io.barrel.p2p.sample.SampleApplication" >> options
 
-# The same application on the jars of the last release, which needs Bouncy Castle.
+# The same application on the jars of the last release.
 mkdir previous
-cp -r app postgresql.jar previous
-cp "$4" previous/bcprov.jar
-sed 's/:postgresql.jar/&:bcprov.jar/' options > previous/options
-zcat "$released"/*/core.jar.gz > previous/app/lib/barrel-p2p-core-*.jar
-zcat "$released"/*/netty-quic.jar.gz > previous/app/lib/barrel-p2p-netty-quic-*.jar
-zcat "$released"/*/starter.jar.gz > previous/app/lib/barrel-p2p-spring-boot-starter-*.jar
+cp -r app postgresql.jar options previous
+zcat "$released"/core.jar.gz > previous/app/lib/barrel-p2p-core-*.jar
+zcat "$released"/netty-quic.jar.gz > previous/app/lib/barrel-p2p-netty-quic-*.jar
+zcat "$released"/starter.jar.gz > previous/app/lib/barrel-p2p-spring-boot-starter-*.jar
 
 # These files answer the probes of a pod without the starter.
 mkdir -p plain/actuator/health

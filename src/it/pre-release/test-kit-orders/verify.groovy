@@ -1,5 +1,5 @@
 // The project test-kit passes with Maven and Gradle, and is packaged with the codec of its starter alone, wherever the kit is declared.
-// src/it/released-a748a56 has Maven with the kit before the starter with the maintained codec.
+// src/it/released has Maven with the kit before the starter with the maintained codec.
 
 import groovy.xml.XmlSlurper
 

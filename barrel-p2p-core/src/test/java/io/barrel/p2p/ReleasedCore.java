@@ -9,16 +9,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
-/** Runs nodes of the previous release in this JVM, with its libraries and log but no class of today's core. */
+/** Runs nodes of the previous release in this JVM, with today's libraries and log but no class of today's core. */
 final class ReleasedCore extends URLClassLoader {
 
     /** Unpacks the core into a directory. */
     ReleasedCore(Path directory) throws IOException {
         super(
-                Release.PREVIOUS.name(),
+                "released",
                 new URL[] {
-                    Release.PREVIOUS.unpackJar("core", directory).toUri().toURL(),
-                    Release.BOUNCY_CASTLE.toUri().toURL(),
+                    Release.unpackJar("core", directory).toUri().toURL(),
                     StateNodeProgram.class.getProtectionDomain().getCodeSource().getLocation()
                 },
                 StateNode.class.getClassLoader());

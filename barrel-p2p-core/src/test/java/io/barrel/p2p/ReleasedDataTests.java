@@ -39,10 +39,12 @@ import io.barrel.testsupport.node.PatientNodes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,20 +52,25 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that three nodes of each release wrote, and their backups and exports. */
@@ -99,7 +106,7 @@ class ReleasedDataTests {
 
         @BeforeEach
         void unpack() throws IOException {
-            Release.V_99BA390.unpackData(base);
+            Release.unpackData("99ba390", base);
         }
 
         @Test
@@ -173,7 +180,7 @@ class ReleasedDataTests {
 
         @BeforeEach
         void unpack() throws IOException {
-            Release.V_E3651F1.unpackData(base);
+            Release.unpackData("e3651f1", base);
         }
 
         @ParameterizedTest
@@ -273,7 +280,7 @@ class ReleasedDataTests {
                 N3, "80d64d561c0e6061e5aabf7edd0cc5cc82bb2ad5b5d6f1be78560b85abb5299b");
 
         Of1538250() {
-            super(Release.V_1538250, "2026-12-28T07:55:29.216Z", "2026-12-28T07:55:35Z", "2026-12-28T07:55:41.115Z");
+            super("1538250", "2026-12-28T07:55:29.216Z", "2026-12-28T07:55:35Z", "2026-12-28T07:55:41.115Z");
         }
 
         @Override
@@ -299,12 +306,7 @@ class ReleasedDataTests {
                 "67c63b4cad33fb2de41cf4255be44fd0d04ba3c5717b7bd8367ceeb209a3b8cb");
 
         Of3bbcb1f() {
-            super(
-                    Release.V_3BBCB1F,
-                    KEYS,
-                    "2026-12-30T12:49:50.609Z",
-                    "2026-12-30T12:49:55Z",
-                    "2026-12-30T12:50:01.109Z");
+            super("3bbcb1f", KEYS, "2026-12-30T12:49:50.609Z", "2026-12-30T12:49:55Z", "2026-12-30T12:50:01.109Z");
         }
 
         @ParameterizedTest
@@ -331,161 +333,62 @@ class ReleasedDataTests {
 
         Of673e330() {
             super(
-                    Release.V_673E330,
+                    "673e330",
                     KEYS,
                     "2026-12-31T17:42:28.507Z",
                     "2026-12-31T17:42:35Z",
-                    "2026-12-31T17:42:41.157Z");
-        }
-
-        @Override
-        String nextKey() {
-            return "08b4d9cb80f28088f77fcdc6173b049fdb397f011cb5e2cf988b16097ea8b9d1";
-        }
-
-        @Override
-        String resetFile() {
-            return "reset-20261231T174340Z.db";
+                    "2026-12-31T17:42:41.157Z",
+                    "08b4d9cb80f28088f77fcdc6173b049fdb397f011cb5e2cf988b16097ea8b9d1",
+                    "reset-20261231T174340Z.db");
         }
     }
 
-    /** The nodes stopped on 2027-01-01 at 14:16 UTC. */
-    @Nested
-    class Of43d6d32 extends WithDistantRetries {
-
-        private static final Keys KEYS = new Keys(
-                "b8d59118371d64d05133732926ae19565d81519fe8cc525519c1ded67b218162",
-                "2c69ecb8077c506706746b287c3c2c3c2445d0e27d6ae42c0dc95ac6e4474124",
-                "afa6606ffe5ee3b52839c608ca152ef1b9e650a2d91b70bbd952a073949d513a",
-                "587589ffb79c73c4d6bb0e7e1eea0f092aca521df17f4abea2082e01e4c7e46a");
-
-        Of43d6d32() {
-            super(
-                    Release.V_43D6D32,
-                    KEYS,
-                    "2027-01-01T14:15:23.962Z",
-                    "2027-01-01T14:15:30Z",
-                    "2027-01-01T14:15:36.091Z");
+    /** Each release from 6 on has a file beside its data, with the keys and the times that differ between them. */
+    static List<Named<Properties>> laterReleases() throws IOException {
+        List<Named<Properties>> releases = new ArrayList<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Path.of("src/test/resources/released"), "data-*.properties")) {
+            for (Path file : files) {
+                Properties written = new Properties();
+                written.load(new StringReader(Files.readString(file)));
+                releases.add(Named.of(written.getProperty("commit"), written));
+            }
         }
-
-        @Override
-        String nextKey() {
-            return "27579170b5b7f32be7e4a70b7a10fe1f8a491ec9cfb71065c405a5657e858d82";
-        }
-
-        @Override
-        String resetFile() {
-            return "reset-20270101T141639Z.db";
-        }
-
-        @Override
-        Instant letterIsDue() {
-            return Instant.parse("2027-01-08T14:17:03.124Z");
-        }
-
-        @Override
-        Instant sweepIsDue() {
-            return Instant.parse("2027-01-08T14:17:05.304Z");
-        }
-    }
-
-    /** The nodes stopped on 2027-01-02 at 11:44 UTC. */
-    @Nested
-    class OfA748a56 extends WithDistantRetries {
-
-        private static final Keys KEYS = new Keys(
-                "0637537dc0a655314c7e1588e32c9a92e51ec1399d40176de2dff7a143d4ccf5",
-                "95a649a9277a72e484908c9b9b5205afa70b5d7e1c86bcc0088041c5a80638df",
-                "9db77015a1e3f7fc969eb88bf9dc579b939a831394e97f5ce3ee5988c58d8860",
-                "81970e019f7a9becdf900ed3e930b6239ce79d0ac3b5a81e867773c23a54ec98");
-
-        OfA748a56() {
-            super(
-                    Release.V_A748A56,
-                    KEYS,
-                    "2027-01-02T11:44:08.897Z",
-                    "2027-01-02T11:44:15Z",
-                    "2027-01-02T11:44:21.066Z");
-        }
-
-        @Override
-        String nextKey() {
-            return "110b091637e301855b539a04f56808c67cff60916c687f1aea58669adf09f985";
-        }
-
-        @Override
-        String resetFile() {
-            return "reset-20270102T114450Z.db";
-        }
-
-        @Override
-        Instant letterIsDue() {
-            return Instant.parse("2027-01-09T11:45:04.932Z");
-        }
-
-        @Override
-        Instant sweepIsDue() {
-            return Instant.parse("2027-01-09T11:45:05.319Z");
-        }
-    }
-
-    /** The nodes stopped on 2027-01-04 at 05:36 UTC. */
-    @Nested
-    class OfD4555cd extends WithDistantRetries {
-
-        private static final Keys KEYS = new Keys(
-                "5148ec3a8eff578422c3b792f435464153f6d9ca8c0288e5f2771e83bfdddf99",
-                "2957e95393952491c271a3f3a1c1342b44f45e4e34ba2c256c1bcfbf3454e21e",
-                "03ae9880ec31b82af6323871307fbc5f97cfea192ef9113b6e38ea20d98234b3",
-                "425b06b0336da14cf1b1f0b6541c43835a862eca4e97e1dad04307044835dcfd");
-
-        OfD4555cd() {
-            super(
-                    Release.V_D4555CD,
-                    KEYS,
-                    "2027-01-04T05:35:36.455Z",
-                    "2027-01-04T05:35:45Z",
-                    "2027-01-04T05:35:51.177Z");
-        }
-
-        @Override
-        String nextKey() {
-            return "6a3397d169e6216f01ffc36aa315a2ef20d57c8a475cf81b8e355009cdca8d83";
-        }
-
-        @Override
-        String resetFile() {
-            return "reset-20270104T053630Z.db";
-        }
-
-        @Override
-        Instant letterIsDue() {
-            return Instant.parse("2027-01-11T05:37:05.333Z");
-        }
-
-        @Override
-        Instant sweepIsDue() {
-            return Instant.parse("2027-01-11T05:37:07.653Z");
-        }
+        releases.sort(Comparator.comparing(Named::getName));
+        return releases;
     }
 
     /**
      * In one more directory, a reminder and a job have failed once, with a backoff of a week. The handlers of these
      * tests have the default backoff.
      */
-    abstract class WithDistantRetries extends WithNextKeyAndReset {
+    @Nested
+    @ParameterizedClass(name = "{0}")
+    @MethodSource("io.barrel.p2p.ReleasedDataTests#laterReleases")
+    class OfLaterReleases extends WithNextKeyAndReset {
 
         private static final NodeId POST = NodeId.of("post@released");
 
         private final List<String> runs = new CopyOnWriteArrayList<>();
+        private final Instant letterIsDue;
+        private final Instant sweepIsDue;
 
-        WithDistantRetries(Release release, Keys keys, String renewedFor, String firstTick, String pausedSince) {
-            super(release, keys, renewedFor, firstTick, pausedSince);
+        OfLaterReleases(Properties written) {
+            super(
+                    written.getProperty("commit"),
+                    new Keys(
+                            written.getProperty("key.n1"),
+                            written.getProperty("key.n2"),
+                            written.getProperty("key.n3"),
+                            written.getProperty("key.n2.rotated")),
+                    written.getProperty("lease.renewed-for"),
+                    written.getProperty("report.first-tick"),
+                    written.getProperty("report.paused-since"),
+                    written.getProperty("key.branch.next"),
+                    written.getProperty("reset-file"));
+            letterIsDue = Instant.parse(written.getProperty("letter.due"));
+            sweepIsDue = Instant.parse(written.getProperty("sweep.due"));
         }
-
-        abstract Instant letterIsDue();
-
-        abstract Instant sweepIsDue();
 
         @Test
         void retriesWaitForTheirStoredTime() {
@@ -498,15 +401,15 @@ class ReleasedDataTests {
 
             assertThat(runs).containsOnly("bob 1", "stamp 1");
             assertThat(post.reminders().find("letters", "ada").flatMap(ReminderStatus::next))
-                    .hasValue(letterIsDue());
+                    .hasValue(letterIsDue);
             assertThat(post.schedules().jobs())
                     .extracting(JobStatus::name, JobStatus::next)
-                    .contains(tuple("sweep", Optional.of(sweepIsDue())));
+                    .contains(tuple("sweep", Optional.of(sweepIsDue)));
         }
 
         @Test
         void retriesRunAsSecondAttemptsWhenTheyAreDue() {
-            startWorking(new SkippingClock(sweepIsDue()));
+            startWorking(new SkippingClock(sweepIsDue));
 
             await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(runs).containsExactlyInAnyOrder("ada 2 dear", "sweep 2"));
@@ -531,14 +434,23 @@ class ReleasedDataTests {
         private static final NodeId BRANCH = NodeId.of("branch@released");
         private static final NodeId POD = NodeId.of("pod@released");
 
-        WithNextKeyAndReset(Release release, Keys keys, String renewedFor, String firstTick, String pausedSince) {
-            super(release, keys, renewedFor, firstTick, pausedSince);
-        }
-
         /** The fingerprint of the key to which the branch has rotated. */
-        abstract String nextKey();
+        private final String nextKey;
 
-        abstract String resetFile();
+        private final String resetFile;
+
+        WithNextKeyAndReset(
+                String release,
+                Keys keys,
+                String renewedFor,
+                String firstTick,
+                String pausedSince,
+                String nextKey,
+                String resetFile) {
+            super(release, keys, renewedFor, firstTick, pausedSince);
+            this.nextKey = nextKey;
+            this.resetFile = resetFile;
+        }
 
         /** The hub was given the next key of the branch, which has rotated to it since. */
         @Test
@@ -550,13 +462,13 @@ class ReleasedDataTests {
                             .build());
             BarrelP2p hub = launch(HUB, new WallClockRuntime(nextDay), strict);
             assertThat(hub.trustStore().find(BRANCH).map(Pin::nextKey).map(PublicKey::fingerprint))
-                    .hasValue(nextKey());
+                    .hasValue(nextKey);
 
             launch(BRANCH, new WallClockRuntime(nextDay), strict.contactNodes(List.of(contact(hub))));
 
             await().atMost(AWAIT_TIMEOUT).until(() -> hub.roster().count(MemberStatus.ALIVE) == 2);
             assertThat(hub.trustStore().find(BRANCH).map(Pin::publicKey).map(PublicKey::fingerprint))
-                    .hasValue(nextKey());
+                    .hasValue(nextKey);
         }
 
         @Test
@@ -583,9 +495,9 @@ class ReleasedDataTests {
         void resetFileIsImported() {
             BarrelP2p pod = startSynchronized(POD);
             assertThat(snapshot(pod, "ledger")).isEqualTo(Map.of("since", "written"));
-            assertThat(pod.backups().files()).map(BackupFile::name).containsExactly(resetFile());
+            assertThat(pod.backups().files()).map(BackupFile::name).containsExactly(resetFile);
 
-            pod.backups().importFile(resetFile(), ImportMode.KEEP_VERSIONS);
+            pod.backups().importFile(resetFile, ImportMode.KEEP_VERSIONS);
 
             assertThat(snapshot(pod, "ledger")).isEqualTo(Map.of("before", "written", "since", "written"));
         }
@@ -604,7 +516,7 @@ class ReleasedDataTests {
 
         private final Keys keys;
 
-        WithLaterChanges(Release release, Keys keys, String renewedFor, String firstTick, String pausedSince) {
+        WithLaterChanges(String release, Keys keys, String renewedFor, String firstTick, String pausedSince) {
             super(release, renewedFor, firstTick, pausedSince);
             this.keys = keys;
         }
@@ -684,12 +596,12 @@ class ReleasedDataTests {
         /** The job is kept for 7 days, and the tombstones for 10. */
         final SkippingClock nextDay;
 
-        private final Release release;
+        private final String release;
         private final String renewedFor;
         private final Instant firstTick;
         private final Instant pausedSince;
 
-        WithExports(Release release, String renewedFor, String firstTick, String pausedSince) {
+        WithExports(String release, String renewedFor, String firstTick, String pausedSince) {
             this.release = release;
             this.renewedFor = renewedFor;
             this.firstTick = Instant.parse(firstTick);
@@ -710,7 +622,7 @@ class ReleasedDataTests {
 
         @BeforeEach
         void unpack() throws IOException {
-            release.unpackData(base);
+            Release.unpackData(release, base);
         }
 
         @ParameterizedTest

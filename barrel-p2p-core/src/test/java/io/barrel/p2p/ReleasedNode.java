@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A node of a release, in a process with its core and with today's dependencies. Used by one thread. */
+/** A node of the previous release, in a process with its core and with today's dependencies. Used by one thread. */
 final class ReleasedNode extends ChildProcess {
 
     /**
@@ -17,14 +17,14 @@ final class ReleasedNode extends ChildProcess {
      *
      * @param directory where its data are, the core, and what it logs
      */
-    ReleasedNode(Release release, Path directory, String name, String contact) throws IOException {
-        this(release, directory, name, contact, ReleasedNodeMain.COOKIE);
+    ReleasedNode(Path directory, String name, String contact) throws IOException {
+        this(directory, name, contact, ReleasedNodeMain.COOKIE);
     }
 
     /** The same with another cookie. */
-    ReleasedNode(Release release, Path directory, String name, String contact, String cookie) throws IOException {
+    ReleasedNode(Path directory, String name, String contact, String cookie) throws IOException {
         super(
-                Command.lightJava("-Xmx96m", "-cp", release.classPath(directory, Map.of("core", BarrelP2p.class)))
+                Command.lightJava("-Xmx96m", "-cp", Release.classPath(directory, Map.of("core", BarrelP2p.class)))
                         .args(ReleasedNodeMain.class.getName())
                         .args(name, directory.resolve("data").toString(), contact, cookie)
                         .interactive()

@@ -21,7 +21,6 @@ import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.wire.NodeId;
-import io.barrel.testsupport.Release;
 import io.barrel.testsupport.node.PatientNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +57,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         LocalNode a = startCommunicating("a");
         LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             assertThat(a.p2p.streams().open(OLD, "news"))
                     .failsWithin(LONG_AWAIT_TIMEOUT)
@@ -70,7 +69,7 @@ class ReleasedNodeTests extends LocalNodesTest {
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
-        try (ReleasedNode again = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), b.contact())) {
+        try (ReleasedNode again = new ReleasedNode(directory, OLD.value(), b.contact())) {
             awaitCommunication(again);
             a.close();
             nodes.remove(a);
@@ -88,7 +87,7 @@ class ReleasedNodeTests extends LocalNodesTest {
     @Test
     void releasedNodeGetsMessagesThatAreSentTogether() throws IOException {
         LocalNode a = startCommunicating("a");
-        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(base.resolve("old"), OLD.value(), a.contact())) {
             awaitCommunication(old);
             List<String> said =
                     IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
@@ -111,7 +110,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         LocalNode a = startCommunicating("a");
         LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             for (LocalNode node : List.of(a, b)) {
                 stop(node);
@@ -121,8 +120,8 @@ class ReleasedNodeTests extends LocalNodesTest {
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
-        try (ReleasedNode again = new ReleasedNode(
-                Release.PREVIOUS, directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
+        try (ReleasedNode again =
+                new ReleasedNode(directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
             awaitCommunication(again);
             for (LocalNode node : List.copyOf(nodes)) {
                 stop(node);
@@ -161,7 +160,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         stop(today);
         byte[] revocations = Files.readAllBytes(data.resolve("keys/revocations"));
 
-        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
             awaitCommunication(old);
             assertThat(old.request("key")).isEqualTo(key);
             assertThat(old.request("pins")).isEqualTo(pins);
@@ -187,7 +186,7 @@ class ReleasedNodeTests extends LocalNodesTest {
     @Test
     void linkToAReleasedNodeMovesWhicheverEndOpenedIt() throws IOException {
         LocalNode a = startCommunicating("a");
-        try (ReleasedNode old = new ReleasedNode(Release.PREVIOUS, base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(base.resolve("old"), OLD.value(), a.contact())) {
             awaitCommunication(old);
             LocalNode b = startCommunicating("b", old.request("contact"));
             awaitCommunication(old);
@@ -313,9 +312,15 @@ class ReleasedNodeTests extends LocalNodesTest {
         }
     }
 
-    /** Whatever the released node, through which its update may have come, makes of that. */
+    /** The released node has the release number before today's, or {@code src/released} is out of date. */
     private static void showsItsVersion(Member member) {
-        if (member.status() == MemberStatus.ALIVE && !member.node().equals(OLD)) {
+        if (member.status() != MemberStatus.ALIVE) {
+            return;
+        }
+        if (member.node().equals(OLD)) {
+            int today = Integer.parseInt(Version.current().replaceFirst(".*\\+", ""));
+            assertThat(member.version()).endsWith("+" + (today - 1));
+        } else {
             assertThat(member.version()).isEqualTo(Version.current());
         }
     }

@@ -17,43 +17,20 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A release that the build is tested against, with the data that it wrote. */
-public enum Release {
-    V_99BA390("99ba390"),
-    V_E3651F1("e3651f1"),
-    V_1538250("1538250"),
-    V_3BBCB1F("3bbcb1f"),
-    V_673E330("673e330"),
-    V_43D6D32("43d6d32"),
-    V_A748A56("a748a56"),
-    V_D4555CD("d4555cd");
+/** The jars of the last release, which {@code src/released/keep} has kept, and the data that each release wrote. */
+public final class Release {
 
-    /** The only one whose nodes can be in a cluster with current ones, and whose core and starter are kept. */
-    public static final Release PREVIOUS = V_D4555CD;
-
-    /** What the previous release needs beside today's libraries. The core's build puts it there. */
-    public static final Path BOUNCY_CASTLE =
-            Path.of("../barrel-p2p-core/target/shaded/bcprov.jar").toAbsolutePath();
-
-    private final String id;
-
-    Release(String id) {
-        this.id = id;
-    }
-
-    /** The name that its files have. */
-    public String id() {
-        return id;
-    }
+    private Release() {}
 
     /**
-     * Unpacks its {@code core} or {@code starter} into a directory, unless it is there already, and returns the jar.
+     * Unpacks the last release's {@code core} or {@code starter} into a directory, unless it is there already, and
+     * returns the jar.
      */
-    public Path unpackJar(String module, Path directory) throws IOException {
-        Path unpacked = Files.createDirectories(directory).resolve(module + "-" + id + ".jar");
+    public static Path unpackJar(String module, Path directory) throws IOException {
+        Path unpacked = Files.createDirectories(directory).resolve("released-" + module + ".jar");
         if (!Files.exists(unpacked)) {
             try (InputStream jar =
-                    new GZIPInputStream(Files.newInputStream(Path.of("../src/released", id, module + ".jar.gz")))) {
+                    new GZIPInputStream(Files.newInputStream(Path.of("../src/released", module + ".jar.gz")))) {
                 Files.copy(jar, unpacked);
             }
         }
@@ -61,12 +38,12 @@ public enum Release {
     }
 
     /**
-     * The class path of this process, with modules of the release in the place of today's, and with its libraries.
+     * The class path of this process, with modules of the last release in the place of today's.
      *
      * @param directory where their jars are unpacked
      * @param modules any class of today for each module's name
      */
-    public String classPath(Path directory, Map<String, Class<?>> modules) throws IOException {
+    public static String classPath(Path directory, Map<String, Class<?>> modules) throws IOException {
         List<Path> entries =
                 new ArrayList<>(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .map(Path::of)
@@ -79,7 +56,6 @@ public enum Release {
             }
             entries.set(entries.indexOf(today), unpackJar(module.getKey(), directory));
         }
-        entries.add(BOUNCY_CASTLE);
         return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -92,9 +68,9 @@ public enum Release {
         }
     }
 
-    /** Unpacks the data directories, backups and exports that the module under test keeps of it. */
-    public void unpackData(Path directory) throws IOException {
-        try (InputStream file = Release.class.getResourceAsStream("/released/data-" + id + ".zip");
+    /** Unpacks the data directories, backups and exports that the module under test keeps of a release. */
+    public static void unpackData(String commit, Path directory) throws IOException {
+        try (InputStream file = Release.class.getResourceAsStream("/released/data-" + commit + ".zip");
                 ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = directory.resolve(entry.getName());

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.barrel.testsupport.ChildProcess;
 import io.barrel.testsupport.Command;
-import io.barrel.testsupport.Release;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -47,7 +46,7 @@ class ControlPlaneIT {
     private static final List<String> KUBERNETES =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "coredns");
     private static final List<String> TOOLS =
-            List.of("unshare", "setpriv", "ip", "nft", "python3", "jq", "curl", "openssl", "git");
+            List.of("unshare", "setpriv", "ip", "nft", "python3", "jq", "curl", "openssl");
     private static final String VARIANTS = "# Variants: ";
 
     /** Each step of a scenario has a shorter limit of its own. */
@@ -76,7 +75,7 @@ class ControlPlaneIT {
         URL driver = Driver.class.getProtectionDomain().getCodeSource().getLocation();
         script("build-image.sh")
                 .args(requireNonNull(System.getProperty("sample.jar")))
-                .args(Path.of(driver.toURI()).toString(), image.toString(), Release.BOUNCY_CASTLE.toString())
+                .args(Path.of(driver.toURI()).toString(), image.toString())
                 .succeed();
 
         List<DynamicTest> tests = new ArrayList<>();

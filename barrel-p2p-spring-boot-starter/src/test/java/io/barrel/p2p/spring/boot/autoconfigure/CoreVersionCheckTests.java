@@ -56,10 +56,12 @@ class CoreVersionCheckTests {
                 .withMessageContainingAll("release 1 or 2", "barrel-p2p-bom");
     }
 
+    /** Each release has left its data. */
     @Test
     void releaseNumberFollowsThoseOfEarlierReleases() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("../src/released"))) {
-            long earlier = files.filter(Files::isDirectory).count();
+        try (Stream<Path> files = Files.list(Path.of("../barrel-p2p-core/src/test/resources/released"))) {
+            long earlier =
+                    files.filter(file -> file.toString().endsWith(".zip")).count();
 
             assertThat(Version.current()).endsWith("+" + (earlier + 1));
         }

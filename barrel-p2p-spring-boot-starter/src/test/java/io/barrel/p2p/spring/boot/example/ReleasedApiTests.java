@@ -7,40 +7,43 @@ import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Enumeration;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.FieldVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
+import org.springframework.util.StringUtils;
 
 /**
- * What programs compiled against a release have taken from it, and japicmp does not compare: values of constants, which
+ * What programs compiled against the last release have taken from it, and japicmp does not compare: values of constants, which
  * the compiler copies, and where an annotation may stand and which attributes it needs.
  */
 class ReleasedApiTests {
 
-    /** In the API of release 2 only as the element of a list that the deprecated {@code StoreStatus.opened} takes. */
-    private static final String NOT_DOCUMENTED = "io/barrel/p2p/replica/ReplicaEntry.class";
-
-    @ParameterizedTest
-    @ValueSource(strings = {"99ba390", "e3651f1", "1538250", "3bbcb1f", "673e330", "43d6d32", "a748a56", "d4555cd"})
-    void constantsAndAnnotationsAreAsTheyWere(String release) throws IOException {
+    @Test
+    void constantsAndAnnotationsAreAsTheyWere() throws IOException {
         Facts released = new Facts();
         Facts today = new Facts();
-        Path api = Page.PROJECT.resolve("src/released/" + release + "/api");
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(api, "*.jar")) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Page.PROJECT.resolve("src/released/api"), "*.jar")) {
             for (Path file : jars) {
                 read(file, released, today);
             }
+        }
+        for (String removal : removals()) {
+            Predicate<String> removed =
+                    Pattern.compile("^" + Pattern.quote(removal) + "[ #$]").asPredicate();
+            released.given.removeIf(removed);
+            today.needed.removeIf(removed);
         }
 
         assertThat(released.given).hasSizeGreaterThan(20);
@@ -48,24 +51,27 @@ class ReleasedApiTests {
         assertThat(released.needed).containsAll(today.needed);
     }
 
+    private static String[] removals() throws IOException {
+        String pom = Files.readString(Page.PROJECT.resolve("pom.xml"));
+        return StringUtils.tokenizeToStringArray(pom.split("</?released.removals>", -1)[1], ";");
+    }
+
     private static void read(Path file, Facts released, Facts today) throws IOException {
         try (JarFile jar = new JarFile(file.toFile())) {
-            for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
-                JarEntry entry = entries.nextElement();
-                if (entry.getName().equals(NOT_DOCUMENTED)) {
-                    continue;
-                }
+            for (JarEntry entry : Collections.list(jar.entries())) {
                 try (InputStream old = jar.getInputStream(entry);
                         InputStream present = ReleasedApiTests.class.getResourceAsStream("/" + entry.getName())) {
                     new ClassReader(old).accept(released, 0);
-                    assertThat(present).as(entry.getName()).isNotNull();
-                    new ClassReader(present).accept(today, ClassReader.SKIP_CODE);
+                    // japicmp reports a class that is gone.
+                    if (present != null) {
+                        new ClassReader(present).accept(today, ClassReader.SKIP_CODE);
+                    }
                 }
             }
         }
     }
 
-    /** Of all classes it visits: what each gives to a program, and what it needs from it. */
+    /** Of all classes it visits: what each gives to a program, and what it needs from it. A fact begins with the name that the list of removals would have. */
     private static final class Facts extends ClassVisitor {
 
         final Set<String> given = new TreeSet<>();
@@ -93,7 +99,7 @@ class ReleasedApiTests {
         public @Nullable FieldVisitor visitField(
                 int access, String name, String descriptor, @Nullable String signature, @Nullable Object value) {
             if (value != null && (access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0) {
-                given.add(type + "." + name + " = " + value);
+                given.add(type + "#" + name + " = " + value);
             }
             return null;
         }
@@ -108,7 +114,7 @@ class ReleasedApiTests {
             if (!annotation) {
                 return null;
             }
-            String attribute = "@" + type + "." + name;
+            String attribute = type + "#" + name + "() is required";
             needed.add(attribute);
             return new MethodVisitor(Opcodes.ASM9) {
 
@@ -134,7 +140,7 @@ class ReleasedApiTests {
 
                 @Override
                 public void visitEnum(String name, String descriptor, String value) {
-                    given.add("@" + type + " on " + value);
+                    given.add(type + " on " + value);
                 }
             };
         }

@@ -46,13 +46,16 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
@@ -109,116 +112,33 @@ class ReleasedTablesIT {
         void invoices() {}
     }
 
-    @Nested
-    class Of1538250 extends WithAnEmptyDisk {
+    @Test
+    void dumpFromBeforeRelease4StopsANodeWithALaterDirectoryAndIsNamed(@TempDir Path directory) throws IOException {
+        Release.unpackData("3bbcb1f", directory);
+        Dump older = new Dump("1538250", LocalDate.parse("2026-12-30"));
 
-        Of1538250() {
-            super(Release.V_1538250, LocalDate.parse("2026-12-28"), 117_862_864_552_984_576L);
-        }
-    }
-
-    @Nested
-    class Of3bbcb1f extends WithAnEmptyDisk {
-
-        Of3bbcb1f() {
-            super(Release.V_3BBCB1F, LocalDate.parse("2026-12-30"), 117_875_400_877_998_080L);
-        }
-    }
-
-    @Nested
-    class Of673e330 extends WithAnEmptyDisk {
-
-        Of673e330() {
-            super(Release.V_673E330, LocalDate.parse("2026-12-31"), 117_882_221_698_809_856L);
-        }
-    }
-
-    @Nested
-    class Of43d6d32 extends WithAnEmptyDisk {
-
-        Of43d6d32() {
-            super(Release.V_43D6D32, LocalDate.parse("2027-01-01"), 117_887_023_295_561_728L);
-        }
-    }
-
-    @Nested
-    class OfA748a56 extends WithAnEmptyDisk {
-
-        OfA748a56() {
-            super(Release.V_A748A56, LocalDate.parse("2027-01-02"), 117_892_082_902_564_864L);
-        }
-    }
-
-    @Nested
-    class OfD4555cd extends WithAnEmptyDisk {
-
-        OfD4555cd() {
-            super(Release.V_D4555CD, LocalDate.parse("2027-01-04"), 117_901_958_199_967_744L);
-        }
-    }
-
-    @Nested
-    class WithADirectoryOf3bbcb1f extends WithADirectory {
-
-        WithADirectoryOf3bbcb1f() {
-            super(Release.V_3BBCB1F, LocalDate.parse("2026-12-30"), "set-aside-20261230T130407Z_2.db");
-        }
-
-        @Test
-        void dumpOf1538250StopsTheStartAndIsNamed() throws IOException {
-            Dump older = new Dump(Release.V_1538250, LocalDate.parse("2026-12-30"));
-
-            assertThat(catchThrowable(() -> older.start("till@released", data).close()))
-                    .hasStackTraceContaining("before the upgrade to release 4");
-        }
-    }
-
-    @Nested
-    class WithADirectoryOf673e330 extends WithADirectory {
-
-        WithADirectoryOf673e330() {
-            super(Release.V_673E330, LocalDate.parse("2026-12-31"), "set-aside-20261231T175839Z_2.db");
-        }
-    }
-
-    @Nested
-    class WithADirectoryOf43d6d32 extends WithADirectory {
-
-        WithADirectoryOf43d6d32() {
-            super(Release.V_43D6D32, LocalDate.parse("2027-01-01"), "set-aside-20270101T141929Z_2.db");
-        }
-    }
-
-    @Nested
-    class WithADirectoryOfA748a56 extends WithADirectory {
-
-        WithADirectoryOfA748a56() {
-            super(Release.V_A748A56, LocalDate.parse("2027-01-02"), "set-aside-20270102T114627Z_2.db");
-        }
-    }
-
-    @Nested
-    class WithADirectoryOfD4555cd extends WithADirectory {
-
-        WithADirectoryOfD4555cd() {
-            super(Release.V_D4555CD, LocalDate.parse("2027-01-04"), "set-aside-20270104T053754Z.db");
-        }
+        assertThat(catchThrowable(() -> older.start("till@released", directory.resolve("till/data"))
+                        .close()))
+                .hasStackTraceContaining("before the upgrade to release 4");
     }
 
     /**
      * The data directory of a node whose database was restored from an earlier dump. The node set a value and a
      * reminder aside, and wrote once more before the tables were dumped.
      */
-    abstract static class WithADirectory {
+    @Nested
+    @ParameterizedClass(name = "{0}")
+    @CsvFileSource(resources = "/released/directories.csv")
+    class WithADirectory {
 
-        private final Release release;
+        private final String release;
         private final LocalDate written;
         private final String setAsideFile;
 
         private Dump dump;
-        Path data;
+        private Path data;
 
-        WithADirectory(Release release, LocalDate written, String setAsideFile) {
+        WithADirectory(String release, LocalDate written, String setAsideFile) {
             this.release = release;
             this.written = written;
             this.setAsideFile = setAsideFile;
@@ -227,7 +147,7 @@ class ReleasedTablesIT {
         @BeforeEach
         void restoreAndUnpack(@TempDir Path directory) throws IOException {
             dump = new Dump(release, written);
-            release.unpackData(directory);
+            Release.unpackData(release, directory);
             data = directory.resolve("till/data");
         }
 
@@ -290,7 +210,7 @@ class ReleasedTablesIT {
         private final String url;
         private final Duration offset;
 
-        Dump(Release release, LocalDate written) throws IOException {
+        Dump(String release, LocalDate written) throws IOException {
             offset = Duration.between(Instant.now(), written.plusDays(1).atStartOfDay(ZoneOffset.UTC));
             // With this search path, a function in the public schema hides the built-in one.
             url = TestDatabase.POSTGRESQL.newDatabase() + "&currentSchema=public,pg_catalog";
@@ -298,8 +218,7 @@ class ReleasedTablesIT {
             jdbc.execute("create function clock_timestamp() returns timestamptz language sql"
                     + " as $$ select pg_catalog.clock_timestamp() + interval '1 second' * " + offset.toSeconds()
                     + " $$");
-            jdbc.execute(
-                    new ClassPathResource("released/postgresql-" + release.id() + ".sql").getContentAsString(UTF_8));
+            jdbc.execute(new ClassPathResource("released/postgresql-" + release + ".sql").getContentAsString(UTF_8));
         }
 
         /** Returns when the node is synchronized. */
@@ -324,31 +243,36 @@ class ReleasedTablesIT {
      * The application that wrote the tables was killed just after a commit, and left its outbox row, lease and
      * registration behind.
      */
+    @Nested
+    @ParameterizedClass(name = "{0}")
+    @CsvFileSource(resources = "/released/dumps.csv")
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    abstract static class WithAnEmptyDisk {
+    class WithAnEmptyDisk {
 
-        private final Release release;
-        private final LocalDate written;
-        private final long lastTerm;
+        @Parameter(0)
+        String release;
 
-        @AutoClose
+        @Parameter(1)
+        LocalDate written;
+
+        @Parameter(2)
+        long lastTerm;
+
         private NodeApplication shop;
-
         private JdbcTemplate jdbc;
         private P2pReminders reminders;
 
-        WithAnEmptyDisk(Release release, LocalDate written, long lastTerm) {
-            this.release = release;
-            this.written = written;
-            this.lastTerm = lastTerm;
-        }
-
-        @BeforeAll
+        @BeforeParameterizedClassInvocation(injectArguments = false)
         void restoreAndStart(@TempDir Path directory) throws IOException {
             Dump dump = new Dump(release, written);
             jdbc = dump.jdbc;
             shop = dump.start("shop-2@released", directory);
             reminders = shop.context.getBean(P2pReminders.class);
+        }
+
+        @AfterParameterizedClassInvocation
+        void stop() {
+            shop.close();
         }
 
         @Test

@@ -82,8 +82,7 @@ class ReleasedApplicationIT {
 
     @BeforeEach
     void unpackRelease() throws IOException {
-        releasedClassPath =
-                Release.PREVIOUS.classPath(directory, Map.of("core", BarrelP2p.class, "starter", P2pMaps.class));
+        releasedClassPath = Release.classPath(directory, Map.of("core", BarrelP2p.class, "starter", P2pMaps.class));
     }
 
     @AfterEach
