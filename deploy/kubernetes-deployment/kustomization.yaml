@@ -23,8 +23,6 @@ patches:
       metadata:
         name: barrel-p2p
   # A pod without the starter is as silent as one behind blocked UDP, and the first pod with it would wait for it forever.
-  # Running pods that have the starter must carry this label before you apply this file:
-  # see docs/upgrading-older-releases.md#from-release-3.
   - target:
       kind: Service
       name: barrel-p2p-peers|barrel-p2p-ready

@@ -1,5 +1,3 @@
-# These variables are appended, so that those of the workload keep their indexes.
-
 # The node looks for this address in the answers of DNS.
 - op: add
   path: /spec/template/spec/containers/0/env/-

@@ -1,5 +1,5 @@
-# The steps of which scenarios consist. VARIANT is one of the manual's choices: `database`, `volumes` or `neither`. With a
-# suffix such as `@673e330`, the manifests are those of that release. Each scenario lists its variants in a comment.
+# The steps of which scenarios consist. VARIANT is one of the manual's choices: `database`, `volumes` or `neither`. With the
+# suffix `@released`, the first manifests are those of the last release. Each scenario lists its variants in a comment.
 IFS=@ read -r CHOICE RELEASE <<< "$VARIANT"
 
 # FEWEST is the number of replicas with which an old pod runs beside a new one during an update.
@@ -40,27 +40,26 @@ http() { curl -sf -m 20 -H 'Content-Type: application/json' "${@:3}" "http://$(i
 
 # These steps edit and apply the scenario's copy of the manifests.
 
-# Usage: take_manifests RELEASE, or "" for today's. Before 43d6d32, there were no manifests for a database.
+# Usage: take_manifests released, or "" for today's.
 take_manifests() {
     rm -r deploy/kubernetes*
     if [ -z "$1" ]; then
         cp -r "$PROJECT"/deploy/kubernetes* deploy
     else
-        git -C "$PROJECT" archive "$1" 'deploy/kubernetes*' | tar x || fail "the history lacks $1"
+        tar xzf "$PROJECT/src/released/kubernetes.tar.gz" || fail "the released manifests cannot be unpacked"
     fi
-    case $CHOICE@$1 in
-        database@ | database@43d6d32 | database@a748a56 | database@d4555cd) MANIFESTS=deploy/kubernetes-database ;;
-        volumes@*) MANIFESTS=deploy/kubernetes ;;
+    case $CHOICE in
+        database) MANIFESTS=deploy/kubernetes-database ;;
+        volumes) MANIFESTS=deploy/kubernetes ;;
         *) MANIFESTS=deploy/kubernetes-deployment ;;
     esac
     if [ $CHOICE = database ]; then
         add_data_source
         set_variable BARREL_P2P_JDBC_INITIALIZESCHEMA always
-        [ $MANIFESTS = deploy/kubernetes-database ] || set_variable BARREL_P2P_JDBC_ENABLED true
     fi
 }
 
-# Edits the workload, and the health settings that a component adds to it. Released manifests have no component.
+# Edits the workload, and the health settings that a component adds to it.
 edit() { sed -i "$@" "$MANIFESTS/${WORKLOAD%/*}.yaml" $(find deploy -name health.yaml); }
 add_component() { sed -i "s|# \(- .*/$1\)$|\1|" "$MANIFESTS/kustomization.yaml"; }
 replicas() { edit "s/replicas: .*/replicas: $1/"; }

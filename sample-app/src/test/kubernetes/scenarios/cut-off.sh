@@ -1,6 +1,6 @@
 # A policy cuts the only replica off from UDP and from the application's database, which its readiness includes. Somebody tries a
 # rolling update. Later the database returns, first for the old pod, and UDP returns last.
-# Variants: database volumes neither neither@673e330
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
 block_database() {

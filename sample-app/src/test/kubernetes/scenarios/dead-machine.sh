@@ -1,5 +1,5 @@
 # The machine with all pods dies. They remain in the state Terminating, and in DNS, since no kubelet confirms their end.
-# Variants: database volumes neither database@673e330
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
 # Usage: machine_dies SITUATION REPLICAS

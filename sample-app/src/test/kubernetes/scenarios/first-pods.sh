@@ -1,5 +1,5 @@
 # The first pods start together in unusual surroundings. Each time, all become ready and share their writes.
-# Variants: database volumes neither neither@673e330
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
 # Usage: form_a_cluster PODS
@@ -11,7 +11,7 @@ form_a_cluster() {
     await 120 only_ready_are 0 || fail "the pods do not stop"
     : > acknowledged
     : > names
-    take_manifests "$RELEASE"
+    take_manifests ""
     set_variable BARREL_P2P_CLUSTERNAME "after-$WRITES"
     replicas 2
     # The caches of DNS expire.
@@ -42,8 +42,6 @@ set_variable BARREL_P2P_ADVERTISEADDRESS '${HOSTNAME}.pods.example'
 apply
 form_a_cluster 2
 
-# The released manifests do not follow a prefix.
-[ -z "$RELEASE" ] || exit 0
 situation "Kustomize adds a namePrefix"
 mkdir overlay
 echo "{namePrefix: prod-, resources: [../$MANIFESTS]}" > overlay/kustomization.yaml

@@ -1,5 +1,5 @@
 # The first pods start together in a cluster that has only IPv6.
-# Variants: database volumes neither neither@673e330
+# Variants: database volumes neither
 IPV6=1
 . "$(dirname "$0")/../control-plane.sh"
 

@@ -1,6 +1,6 @@
 # An update hangs in ImagePullBackOff, and the old pod's JVM restarts. That pod serves again with its data. It restarts once more,
 # and the right image is rolled out before it is ready. A Deployment then deletes it, whatever maxUnavailable says.
-# Variants: database volumes neither neither@673e330
+# Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
 first_rollout $FEWEST

@@ -1,6 +1,6 @@
 # A released StatefulSet takes today's manifests with the component wait-for-peers. Blocked UDP then stalls a rollout, and a pod with
 # a new volume does not serve.
-# Variants: volumes@d4555cd
+# Variants: volumes@released
 . "$(dirname "$0")/../control-plane.sh"
 
 set -o pipefail

@@ -78,20 +78,6 @@ class KubernetesWorkloadsTests {
                 .isEqualTo(set.one(PodDisruptionBudget.class).getSpec());
     }
 
-    /** An overlay may patch a variable by its index. */
-    @Test
-    void variablesOfTheDeploymentKeepTheirReleasedOrder() {
-        assertThat(deployment.environment("10.0.0.7").keySet())
-                .containsExactly(
-                        "BARREL_P2P_CLUSTERNAME",
-                        "BARREL_P2P_DISCOVERY_DNS_NAMES",
-                        "BARREL_P2P_ADVERTISEADDRESS",
-                        "MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE",
-                        "BARREL_P2P_HEALTH_MINIMUMPEERS",
-                        "BARREL_P2P_HEALTH_READYDNSNAME",
-                        "BARREL_P2P_HEALTH_ISOLATED");
-    }
-
     /** The pods of the released StatefulSet have only the name label. */
     @Test
     void componentGivesTheStatefulSetTheHealthSettingsAndASecondServiceForAllItsPods() {
