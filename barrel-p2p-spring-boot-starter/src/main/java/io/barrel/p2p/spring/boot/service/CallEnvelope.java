@@ -4,16 +4,16 @@ import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonFactoryBuilder;
 import tools.jackson.core.json.JsonReadFeature;
@@ -45,31 +45,26 @@ final class CallEnvelope {
 
     static ByteBuffer write(JsonCalls.Call call) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        write(out, "{\"method\":");
-        writeString(out, call.method());
-        write(out, ",\"arguments\":[");
-        String separator = "";
-        for (ByteBuffer argument : call.arguments()) {
-            write(out, separator);
-            write(out, argument);
-            separator = ",";
+        try (JsonGenerator json = generator(out)) {
+            json.writeStartObject();
+            json.writeStringProperty("method", call.method());
+            json.writeArrayPropertyStart("arguments");
+            call.arguments().forEach(argument -> writeValue(json, out, argument));
+            json.writeEndArray();
+            json.writeEndObject();
         }
-        write(out, "]}");
         return ByteBuffer.wrap(out.toByteArray());
     }
 
-    static void write(ByteArrayOutputStream out, String text) {
-        out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
+    static JsonGenerator generator(ByteArrayOutputStream out) {
+        return FACTORY.createGenerator(ObjectWriteContext.empty(), out);
     }
 
-    static void write(ByteArrayOutputStream out, ByteBuffer json) {
-        out.writeBytes(RawPayload.bytes(json));
-    }
-
-    static void writeString(ByteArrayOutputStream out, String text) {
-        write(out, "\"");
-        out.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(text));
-        write(out, "\"");
+    /** Copies a complete JSON text. The generator writes only the separator, because it takes no raw bytes. */
+    static void writeValue(JsonGenerator json, ByteArrayOutputStream out, ByteBuffer value) {
+        json.writeRawValue("");
+        json.flush();
+        out.writeBytes(RawPayload.bytes(value));
     }
 
     static JsonParser parser(byte[] bytes) {

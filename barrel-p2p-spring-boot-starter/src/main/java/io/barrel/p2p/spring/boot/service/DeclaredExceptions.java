@@ -31,34 +31,32 @@ final class DeclaredExceptions {
 
     private final List<Class<?>> declared;
     private final JacksonPayloadConverter values;
-    private final Set<Warning> warnings;
-
-    /** What callers lose of an exception: only its inherited fields, or else its class. */
-    record Warning(Class<?> type, boolean onlyInheritedFields) {}
+    private final Set<Class<?>> warned;
 
     /**
      * Reads the exceptions that a method declares.
      *
-     * @param warnings those that the log already has
+     * @param warned the exceptions of which the log has a warning
      */
-    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Warning> warnings) {
+    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Class<?>> warned) {
         this.declared =
                 method.exceptions().stream().filter(type -> !ANY.contains(type)).toList();
         this.values = values;
-        this.warnings = warnings;
+        this.warned = warned;
     }
 
     /** Names the declared classes that cannot be created from their data. */
     void check() {
         for (Class<?> type : declared) {
             try {
-                if (!Modifier.isAbstract(type.getModifiers()) && !new ExceptionFactory(type, values).canCreate()) {
+                ExceptionFactory factory = new ExceptionFactory(type, values);
+                if (!Modifier.isAbstract(type.getModifiers()) && !factory.canCreate()) {
                     values.check()
                             .advise(
                                     type,
                                     "A service declares " + type.getName()
-                                            + ", but its callers cannot create it, and get a more general exception.",
-                                    "Give its fields public getters, and the parameters of a constructor the names of those fields.");
+                                            + ", but its callers cannot create it with its state, and then get a more general exception.",
+                                    factory.advice());
                 }
             } catch (RuntimeException | LinkageError e) {
                 logger.debug("The exception {} is not checked", type.getName(), e);
@@ -94,7 +92,7 @@ final class DeclaredExceptions {
     }
 
     private void warnOfUnwritten(Throwable failure, String reason) {
-        if (warnings.add(new Warning(failure.getClass(), false))) {
+        if (warned.add(failure.getClass())) {
             logger.atWarn()
                     .addKeyValue("reason", reason)
                     .log(
@@ -115,7 +113,13 @@ final class DeclaredExceptions {
         for (ExceptionProperty property : ExceptionProperty.of(failure.getClass())) {
             properties.putIfAbsent(property.name(), values.write(property.of(failure), property.type()));
         }
-        return new ExceptionEnvelope(types, failure.getMessage(), properties, InheritedState.isSetIn(failure)).write();
+        return new ExceptionEnvelope(
+                        types,
+                        failure.getMessage(),
+                        properties,
+                        InheritedState.of(failure),
+                        InheritedState.isSetIn(failure))
+                .write();
     }
 
     /** The exception for the caller: the service's, if it is declared here and can be created, else the given one. */
@@ -133,55 +137,30 @@ final class DeclaredExceptions {
                 });
     }
 
-    /** Prefers a superclass that loses no inherited fields to a class that is created from the message alone. */
     private Throwable create(ExceptionEnvelope envelope, RemoteErrorException remote) {
-        List<Class<?>> failed = new ArrayList<>();
         for (String name : envelope.types()) {
             Class<?> type = find(name);
             if (type != null) {
                 Throwable created = new ExceptionFactory(type, values).create(envelope, remote);
                 if (created != null) {
-                    failed.forEach(subclass -> warnOfUncreated(subclass, remote));
                     return created;
                 }
-                failed.add(type);
+                warnOfUncreated(type, remote);
             }
-        }
-        for (Class<?> type : failed) {
-            Throwable created = envelope.inheritedState()
-                    ? new ExceptionFactory(type, values).createFromMessage(envelope, remote)
-                    : null;
-            if (created != null) {
-                warnOfUnsetFields(type, remote);
-                return created;
-            }
-            warnOfUncreated(type, remote);
         }
         return remote;
     }
 
     private void warnOfUncreated(Class<?> type, RemoteErrorException remote) {
-        if (warnings.add(new Warning(type, false))) {
+        if (warned.add(type)) {
             logger.atWarn()
                     .addKeyValue("node", remote.node())
                     .log(
                             "{} cannot be created from the data that {} sent, and callers get a more general"
-                                    + " exception: {}",
+                                    + " exception. {}",
                             type.getName(),
                             remote.node(),
-                            "give the parameters of a constructor the names of its fields");
-        }
-    }
-
-    private void warnOfUnsetFields(Class<?> type, RemoteErrorException remote) {
-        if (warnings.add(new Warning(type, true))) {
-            logger.atWarn()
-                    .addKeyValue("node", remote.node())
-                    .log(
-                            "{} is created from the message that {} sent, so its inherited fields are unset: keep"
-                                    + " their values in properties of that class, and pass them on in its constructor",
-                            type.getName(),
-                            remote.node());
+                            new ExceptionFactory(type, values).advice());
         }
     }
 

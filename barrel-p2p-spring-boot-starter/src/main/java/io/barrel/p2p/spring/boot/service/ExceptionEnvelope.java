@@ -4,11 +4,14 @@ import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -18,41 +21,42 @@ import tools.jackson.core.JsonToken;
  * @param types names of its class and of its superclasses
  * @param message its message, if it has one
  * @param properties a complete JSON text for each, by name
- * @param inheritedState whether it has {@link InheritedState}; written only if true
+ * @param inherited its {@link InheritedState}; written only if it has any
+ * @param inheritedState whether its message alone does not give that state; written only if true
  */
 record ExceptionEnvelope(
-        List<String> types, @Nullable String message, Map<String, ByteBuffer> properties, boolean inheritedState) {
+        List<String> types,
+        @Nullable String message,
+        Map<String, ByteBuffer> properties,
+        Map<String, String> inherited,
+        boolean inheritedState) {
 
     /** The largest number of class names. */
     static final int MAX_TYPES = 16;
 
     ByteBuffer write() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CallEnvelope.write(out, "{\"types\":[");
-        String separator = "";
-        for (String type : types) {
-            CallEnvelope.write(out, separator);
-            CallEnvelope.writeString(out, type);
-            separator = ",";
+        try (JsonGenerator json = CallEnvelope.generator(out)) {
+            json.writeStartObject();
+            json.writeArrayPropertyStart("types");
+            types.forEach(json::writeString);
+            json.writeEndArray();
+            if (message != null) {
+                json.writeStringProperty("message", message);
+            }
+            if (!inherited.isEmpty()) {
+                json.writeObjectPropertyStart("inherited");
+                inherited.forEach(json::writeStringProperty);
+                json.writeEndObject();
+            }
+            if (inheritedState) {
+                json.writeBooleanProperty("inheritedState", true);
+            }
+            json.writeObjectPropertyStart("properties");
+            properties.forEach((name, value) -> CallEnvelope.writeValue(json.writeName(name), out, value));
+            json.writeEndObject();
+            json.writeEndObject();
         }
-        CallEnvelope.write(out, "]");
-        if (message != null) {
-            CallEnvelope.write(out, ",\"message\":");
-            CallEnvelope.writeString(out, message);
-        }
-        if (inheritedState) {
-            CallEnvelope.write(out, ",\"inheritedState\":true");
-        }
-        CallEnvelope.write(out, ",\"properties\":{");
-        separator = "";
-        for (Map.Entry<String, ByteBuffer> property : properties.entrySet()) {
-            CallEnvelope.write(out, separator);
-            CallEnvelope.writeString(out, property.getKey());
-            CallEnvelope.write(out, ":");
-            CallEnvelope.write(out, property.getValue());
-            separator = ",";
-        }
-        CallEnvelope.write(out, "}}");
         return ByteBuffer.wrap(out.toByteArray());
     }
 
@@ -61,6 +65,7 @@ record ExceptionEnvelope(
         String message = null;
         boolean inheritedState = false;
         Map<String, ByteBuffer> properties = new LinkedHashMap<>();
+        Map<String, String> inherited = new HashMap<>();
         try (JsonParser json = CallEnvelope.parser(bytes)) {
             boolean members = json.nextToken() == JsonToken.START_OBJECT;
             for (String name = json.nextName(); members && name != null; name = json.nextName()) {
@@ -71,6 +76,11 @@ record ExceptionEnvelope(
                     }
                 } else if (name.equals("message") && value == JsonToken.VALUE_STRING) {
                     message = json.getString();
+                } else if (name.equals("inherited") && value == JsonToken.START_OBJECT) {
+                    for (String member = json.nextName(); member != null; member = json.nextName()) {
+                        inherited.put(member, Objects.toString(json.nextStringValue(), ""));
+                        json.skipChildren();
+                    }
                 } else if (name.equals("inheritedState") && value == JsonToken.VALUE_TRUE) {
                     inheritedState = true;
                 } else if (name.equals("properties") && value == JsonToken.START_OBJECT) {
@@ -85,6 +95,6 @@ record ExceptionEnvelope(
         } catch (JacksonException e) {
             throw new PayloadException("not an exception in JSON", e);
         }
-        return new ExceptionEnvelope(types, message, properties, inheritedState);
+        return new ExceptionEnvelope(types, message, properties, inherited, inheritedState);
     }
 }

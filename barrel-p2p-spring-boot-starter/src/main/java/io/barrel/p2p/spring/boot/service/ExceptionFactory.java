@@ -14,11 +14,12 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +33,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that
  * uses most of it. A parameter gets the property of the same name, the message, or the cause. The last resort is
- * {@link MessageConstructors}.
+ * {@link MessageConstructors}. An exception counts only if it has the {@link InheritedState} of the original.
  */
 final class ExceptionFactory {
 
@@ -41,7 +42,7 @@ final class ExceptionFactory {
 
     private final Class<?> type;
     private final JacksonPayloadConverter values;
-    private final Map<String, ExceptionProperty> properties = new HashMap<>();
+    private final Map<String, ExceptionProperty> properties = new LinkedHashMap<>();
 
     ExceptionFactory(Class<?> type, JacksonPayloadConverter values) {
         this.type = type;
@@ -62,25 +63,57 @@ final class ExceptionFactory {
     @Nullable
     Throwable create(ExceptionEnvelope envelope, Throwable cause) {
         return creators()
-                .flatMap(creator -> Stream.ofNullable(candidateFor(creator, envelope, cause)))
+                .flatMap(creator -> Stream.of(candidateFor(creator, envelope, cause), withSqlState(creator, envelope)))
+                .filter(Objects::nonNull)
                 .sorted(Comparator.comparingInt(Candidate::sentCount).reversed())
                 .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
                 .findFirst()
                 .orElseGet(() -> envelope.inheritedState() ? null : createFromMessage(envelope, cause));
     }
 
-    /** As {@link #create}, but only with {@link MessageConstructors}, which leave {@link InheritedState} unset. */
-    @Nullable
-    Throwable createFromMessage(ExceptionEnvelope envelope, Throwable cause) {
+    private @Nullable Throwable createFromMessage(ExceptionEnvelope envelope, Throwable cause) {
         return MessageConstructors.of(type)
                 .map(creator -> new Candidate(creator, Collections.singletonList(envelope.message()), 1, true))
                 .map(candidate -> create(candidate, envelope, cause))
                 .orElse(null);
     }
 
-    /** Whether a creator fits, though it may yet build another message. No code of the class runs. */
+    /** Whether a creator fits, though it may yet build another message or state. No code of the class runs. */
     boolean canCreate() {
-        return MessageConstructors.exists(type) || creators().anyMatch(this::fits);
+        return (MessageConstructors.exists(type) && !InheritedState.existsIn(type))
+                || creators().anyMatch(creator -> fits(creator) || takesSqlState(creator));
+    }
+
+    /** Says which constructor lets callers create the class. */
+    String advice() {
+        List<String> parameters = new ArrayList<>(List.of("String message"));
+        if (SQLException.class.isAssignableFrom(type) && properties.isEmpty()) {
+            parameters.addAll(List.of("String sqlState", "int errorCode"));
+        }
+        properties.forEach(
+                (name, property) -> parameters.add(property.field().getType().getSimpleName() + " " + name));
+        return ServiceContract.isLibraryType(type)
+                ? "Throw an exception of your own instead."
+                : "Add the constructor " + type.getSimpleName() + "(" + String.join(", ", parameters)
+                        + "), with a further parameter and a field with a public getter for each other value that it needs.";
+    }
+
+    /** Recognizes the constructor by its types, because the JDK's classes do not name their parameters. */
+    private boolean takesSqlState(Executable creator) {
+        return SQLException.class.isAssignableFrom(type)
+                && properties.isEmpty()
+                && List.of(creator.getParameterTypes()).equals(List.of(String.class, String.class, int.class));
+    }
+
+    private @Nullable Candidate withSqlState(Executable creator, ExceptionEnvelope envelope) {
+        String state = envelope.inherited().get("getSQLState");
+        String code = envelope.inherited().get("getErrorCode");
+        if (state == null || code == null || !takesSqlState(creator)) {
+            return null;
+        }
+        List<@Nullable Object> arguments =
+                Arrays.asList(envelope.message(), state.isEmpty() ? null : state, Integer.valueOf(code));
+        return new Candidate(creator, arguments, 1, true);
     }
 
     private boolean fits(Executable creator) {
@@ -173,7 +206,8 @@ final class ExceptionFactory {
             }
         }
         boolean uncertain = candidate.guessed() || candidate.sentCount() == 0;
-        return uncertain && !Objects.equals(created.getMessage(), envelope.message()) ? null : created;
+        boolean hasMessage = !uncertain || Objects.equals(created.getMessage(), envelope.message());
+        return hasMessage && InheritedState.matches(created, envelope.inherited()) ? created : null;
     }
 
     private static @Nullable Throwable call(Candidate candidate) throws ReflectiveOperationException {

@@ -4,28 +4,68 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
 
 /**
- * The fields that an exception inherits from a library, such as the SQL state of an {@code SQLException}. They are not
- * sent, so an exception in which they are set is created from its message only if no declared type can be rebuilt. Any
- * thread.
+ * What an exception inherits from a library, such as the SQL state of an {@code SQLException}. Only a constructor can
+ * restore it, so the caller compares what it has created with the original. The state of {@link Throwable} does not
+ * count. Any thread.
  */
 final class InheritedState {
 
+    private static final Logger logger = LoggerFactory.getLogger(P2pService.class);
+
+    /** A longer text, such as the body of a response, counts by its hash code. */
+    private static final int MAX_TEXT = 64;
+
     private InheritedState() {}
 
+    static boolean existsIn(Class<?> exception) {
+        return owners(exception).findAny().isPresent();
+    }
+
     /**
-     * Whether such fields of an exception differ from those of a copy that is created from its message. The fields of
-     * {@link Throwable} do not count.
+     * The values of the public fields and getters as texts, by name; null is the empty text. An object such as the
+     * response of a JAX-RS exception counts by its primitive properties, and is left out if it is null or the cause.
      */
+    static Map<String, String> of(Throwable exception) {
+        Map<String, String> state = new TreeMap<>();
+        for (Class<?> owner : owners(exception.getClass()).toList()) {
+            try {
+                for (Field field : owner.getFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        add(state, field.getName(), field.getType(), field.get(exception), exception);
+                    }
+                }
+                for (Method getter : getters(owner)) {
+                    add(state, getter.getName(), getter.getReturnType(), getter.invoke(exception), exception);
+                }
+            } catch (ReflectiveOperationException e) {
+                logger.debug("The state of {} cannot be read", owner.getName(), e);
+            }
+        }
+        return state;
+    }
+
+    /** Whether an exception has the values of the original, as far as both have them. */
+    static boolean matches(Throwable created, Map<String, String> original) {
+        Map<String, String> common = of(created);
+        common.keySet().retainAll(original.keySet());
+        return original.entrySet().containsAll(common.entrySet());
+    }
+
+    /** Whether the state of an exception differs from that of a copy that {@link MessageConstructors} create. */
     static boolean isSetIn(Throwable thrown) {
         Class<?> type = thrown.getClass();
-        if (fields(type).findAny().isEmpty()) {
+        if (!existsIn(type)) {
             return false;
         }
         // The caller may know only a superclass.
@@ -35,9 +75,9 @@ final class InheritedState {
                 .orElse(null);
         try {
             return constructor == null
-                    || !values(thrown).equals(values((Throwable) constructor.newInstance(thrown.getMessage())));
+                    || !of(thrown).equals(of((Throwable) constructor.newInstance(thrown.getMessage())));
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(P2pService.class).debug("The state of {} cannot be read", type.getName(), e);
+            logger.debug("{} cannot be created from its message", type.getName(), e);
             return true;
         }
     }
@@ -46,48 +86,27 @@ final class InheritedState {
         return Stream.iterate(exception, type -> type != Throwable.class, Class::getSuperclass);
     }
 
-    private static Stream<Field> fields(Class<?> exception) {
+    private static Stream<Class<?>> owners(Class<?> exception) {
         return lineage(exception)
                 .filter(ServiceContract::isLibraryType)
-                .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()));
+                .filter(type -> Stream.of(type.getDeclaredFields())
+                        .anyMatch(field -> !Modifier.isStatic(field.getModifiers())));
     }
 
-    /** The getters of its class stand in for a field that a module of the JDK hides. */
-    private static List<@Nullable Object> values(Throwable exception) throws ReflectiveOperationException {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (Field field : fields(exception.getClass()).toList()) {
-            if (field.trySetAccessible()) {
-                values.add(comparable(field.get(exception), field.getType(), exception));
-            } else {
-                for (Method getter : getters(field.getDeclaringClass())) {
-                    values.add(comparable(getter.invoke(exception), getter.getReturnType(), exception));
+    @SuppressWarnings("ReferenceEquality") // compared by identity
+    private static void add(
+            Map<String, String> state, String name, Class<?> declared, @Nullable Object value, Throwable exception)
+            throws ReflectiveOperationException {
+        if (BeanUtils.isSimpleValueType(value == null ? declared : value.getClass())) {
+            String text = Objects.toString(value, "");
+            state.put(name, text.length() > MAX_TEXT ? "#" + text.hashCode() : text);
+        } else if (value != null && value != exception.getCause()) {
+            for (Method getter : getters(declared)) {
+                if (getter.getReturnType().isPrimitive()) {
+                    state.put(name + "." + getter.getName(), String.valueOf(getter.invoke(value)));
                 }
             }
         }
-        return values;
-    }
-
-    /**
-     * The cause counts as unset, because no exception is sent with it. An object without {@code equals}, such as the
-     * response of a JAX-RS exception, counts by its primitive properties.
-     */
-    @SuppressWarnings("ReferenceEquality") // compared by identity
-    private static @Nullable Object comparable(@Nullable Object value, Class<?> declared, Throwable exception)
-            throws ReflectiveOperationException {
-        if (value == null || value == exception.getCause()) {
-            return null;
-        }
-        if (value.getClass().getMethod("equals", Object.class).getDeclaringClass() != Object.class) {
-            return value;
-        }
-        List<Object> properties = new ArrayList<>();
-        for (Method getter : getters(declared)) {
-            if (getter.getReturnType().isPrimitive()) {
-                properties.add(getter.invoke(value));
-            }
-        }
-        return properties;
     }
 
     private static List<Method> getters(Class<?> type) {

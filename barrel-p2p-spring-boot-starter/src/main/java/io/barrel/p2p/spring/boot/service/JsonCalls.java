@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class JsonCalls {
 
     private final JacksonPayloadConverter values;
-    private final Set<DeclaredExceptions.Warning> warnings = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> warnings = ConcurrentHashMap.newKeySet();
 
     JsonCalls(JsonMapper mapper, BeanFactory beans) {
         this.values = new JacksonPayloadConverter(mapper, beans);

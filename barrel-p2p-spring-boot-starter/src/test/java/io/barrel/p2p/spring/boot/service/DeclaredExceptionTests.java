@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.service.ServiceRegistry;
@@ -161,8 +160,11 @@ class DeclaredExceptionTests {
     void classThatCannotBeCreatedIsNamedAtTheStart() {
         assertThat(offering.node().problems().advice())
                 .filteredOn(advice -> advice.cause().startsWith("A service declares"))
-                .extracting(Problem::subject)
-                .containsExactly(OddException.class.getName());
+                .singleElement()
+                .satisfies(advice -> {
+                    assertThat(advice.subject()).isEqualTo(OddException.class.getName());
+                    assertThat(advice.fix()).startsWith("Add the constructor OddException(String message)");
+                });
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientException;
 import java.util.HashSet;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.AuthenticationException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Declared exceptions that have no fitting constructor, and whose only fields are those of a library. */
+/** Declared exceptions whose only fields are those of a library. */
 @SuppressWarnings("serial")
 @ExtendWith(OutputCaptureExtension.class)
 class InheritedStateTests {
@@ -42,7 +43,8 @@ class InheritedStateTests {
 
         void book()
                 throws RetryException, RejectedException, CutOffException, BarredException, NoOrderException,
-                        LookupException, NoInvoiceException;
+                        LookupException, NoInvoiceException, ConflictException, NoSuchFileException,
+                        SQLTimeoutException;
     }
 
     static class RetryException extends SQLTransientException {
@@ -63,6 +65,13 @@ class InheritedStateTests {
 
         RejectedException(int code) {
             super("rejected", null, code);
+        }
+    }
+
+    static class ConflictException extends SQLException {
+
+        ConflictException(String message, String sqlState, int errorCode) {
+            super(message, sqlState, errorCode);
         }
     }
 
@@ -149,34 +158,52 @@ class InheritedStateTests {
                 new CutOffException(512),
                 barred,
                 new NoOrderException(409),
-                new NoInvoiceException(7));
+                new NoInvoiceException(7),
+                new NoSuchFileException("a.pdf", "b.pdf", "archived"),
+                new RejectedForGoodException(5));
     }
 
     @ParameterizedTest
     @MethodSource("withState")
-    void exceptionWhoseStateNoDeclaredTypeRestoresIsCreatedFromItsMessage(Throwable thrown) {
-        assertThat(send(thrown)).hasSameClassAs(thrown).hasMessage(thrown.getMessage());
+    void exceptionWhoseStateNoDeclaredTypeRestoresIsARemoteError(Throwable thrown) {
+        assertThat(send(thrown)).isExactlyInstanceOf(RemoteErrorException.class);
+    }
+
+    static Stream<SQLException> withSqlState() {
+        SQLException chained = new SQLTimeoutException("too slow", "57014", 0);
+        chained.setNextException(new SQLException("next"));
+        return Stream.of(
+                new ConflictException("duplicate key", "23505", 1062),
+                new SQLTimeoutException("too slow", null, -7),
+                new SQLTimeoutException("too slow"),
+                chained);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withSqlState")
+    void sqlExceptionArrivesWithItsState(SQLException thrown) {
+        assertThat(send(thrown))
+                .hasSameClassAs(thrown)
+                .hasMessage(thrown.getMessage())
+                .extracting("SQLState", "errorCode")
+                .containsExactly(thrown.getSQLState(), thrown.getErrorCode());
     }
 
     @Test
-    void unsetFieldsAreLoggedOnce(CapturedOutput output) {
-        send(new RejectedException(0));
-        assertThat(output).doesNotContain("inherited fields are unset");
-
+    void constructorToAddIsLoggedOnce(CapturedOutput output) {
         send(new RejectedException(5));
-        assertThat(send(new RejectedException(5))).extracting("errorCode").isEqualTo(0);
+        send(new RejectedException(5));
 
         assertThat(output)
-                .containsOnlyOnce(RejectedException.class.getName()
-                        + " is created from the message that a@b sent, so its inherited fields are unset")
-                .doesNotContain("more general exception");
+                .containsOnlyOnce(
+                        "Add the constructor RejectedException(String message, String sqlState, int errorCode)");
     }
 
     @Test
-    void subclassWithFieldsArrivesAsTheSuperclassThatIsCreatedFromItsMessage(CapturedOutput output) {
-        assertThat(send(new RejectedForGoodException(5))).isExactlyInstanceOf(RejectedException.class);
+    void longInheritedTextDoesNotCountTowardsTheLimitOfAFailure() {
+        NoSuchFileException thrown = new NoSuchFileException("a".repeat(ErrorPayloadException.MAX_PAYLOAD / 2));
 
-        assertThat(output).contains(RejectedForGoodException.class.getName() + " cannot be created");
+        assertThat(send(thrown)).hasSameClassAs(thrown).hasMessage(thrown.getMessage());
     }
 
     static Stream<Throwable> withoutState() {
@@ -185,7 +212,8 @@ class InheritedStateTests {
                 new CutOffException(0),
                 new BarredException(7),
                 new NoOrderException(500),
-                new LookupException(7));
+                new LookupException(7),
+                new NoSuchFileException("a.pdf"));
     }
 
     @ParameterizedTest
