@@ -75,8 +75,8 @@ final class AdvertisementValidator {
         }
         // The worst case: every other field of the session has its greatest length.
         Session largest = new Session(
-                Session.PROTOCOL_VERSION,
-                Session.PROTOCOL_VERSION,
+                1,
+                1,
                 List.of(),
                 new PeerAddress("h".repeat(MAX_HOST), 65_535),
                 -1,

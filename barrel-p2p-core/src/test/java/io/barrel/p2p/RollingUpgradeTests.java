@@ -10,8 +10,8 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.internal.base.framing.Frame;
 import io.barrel.p2p.internal.base.framing.Protocols;
-import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.base.proto.MessagingProto;
+import io.barrel.p2p.internal.runtime.engine.Version;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.AuthFailure;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeTests {
 
     private static final int NODES = 3;
-    private static final int LATER = Session.PROTOCOL_VERSION + 1;
+    private static final int LATER = Version.protocol() + 1;
 
     /** A protocol that is not there yet; and in each that is, the link's own too, a message of a kind that is not. */
     private static final List<Frame> FRAMES_OF_LATER = framesOfLater();
@@ -63,7 +63,7 @@ class RollingUpgradeTests {
         awaitWorking();
         for (int i = 0; i < NODES; i++) {
             nodes.get(i).close();
-            nodes.set(i, new Node("node" + i, new Versions(Session.PROTOCOL_VERSION, LATER)));
+            nodes.set(i, new Node("node" + i, new Versions(Version.protocol(), LATER)));
             awaitWorking();
             nodes.get(i).sendWhatOnlyLaterVersionsKnow();
             awaitWorking();
@@ -75,9 +75,9 @@ class RollingUpgradeTests {
     }
 
     @Test
-    void versionThatNoLongerSpeaksThisOneIsRefusedForIt() {
+    void releaseAfterTheNextIsRefused() {
         nodes.add(new Node("old", null));
-        nodes.add(new Node("new", new Versions(LATER, LATER)));
+        nodes.add(new Node("new", new Versions(LATER, LATER + 1)));
 
         await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.get(0).failures)

@@ -37,12 +37,6 @@ final class SimNodeLinks implements NodeLinks {
         return false;
     }
 
-    /** All simulated nodes have the same version. */
-    @Override
-    public boolean isCapable(NodeId peer, String capability) {
-        return isLinked(peer);
-    }
-
     @Override
     public int lanes() {
         return Link.LANES;

@@ -97,11 +97,9 @@ public final class RosterClient implements Roster, Capability {
         if (!member.status().isPresent() || version == null || RosterView.releaseOf(version) >= release - 1) {
             return Stream.empty();
         }
-        int theirs = RosterView.releaseOf(version);
         return Stream.of(ProblemCode.GUARANTEE_WEAKENED.warning(
                 member.node().value(),
-                "It runs release " + theirs + (theirs == RosterView.LAST_UNNUMBERED ? " or earlier" : "")
-                        + " of Barrel P2P, and this node runs release " + release
+                "It runs Barrel P2P " + version + ", and this node runs release " + release
                         + ". Only consecutive releases work in one cluster, so data may be lost"
                         + " and work may run twice.",
                 "Upgrade one release at a time: every node must run release " + (release - 1)

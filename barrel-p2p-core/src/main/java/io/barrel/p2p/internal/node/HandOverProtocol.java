@@ -188,7 +188,7 @@ final class HandOverProtocol {
         proceed(now);
     }
 
-    /** A node of release 3 does not say what it has refused, so no receipt counts while the clock is wrong. */
+    /** No receipt counts while the clock is wrong: if it is behind, the peer keeps older values and refuses nothing. */
     private void onStored(NodeId peer) {
         lacking.clear();
         // A key begins with the name of its map or topic, and a zero.

@@ -55,7 +55,6 @@ final class NodeGossip {
                 context.settings.gossip(),
                 context.ports.random(),
                 context.ports.links()::isCongested,
-                peer -> context.ports.links().isCapable(peer, Plumtree.CAPABILITY),
                 push -> push.topic().equals(NodeRoster.ROSTER) && isDead.test(push.origin()),
                 context.effects.nested(this::frame, timer -> timer, this::apply));
         this.origins =

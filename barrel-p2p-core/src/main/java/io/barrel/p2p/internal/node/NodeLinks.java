@@ -12,9 +12,6 @@ public interface NodeLinks extends RosterLinks {
     /** Whether so much data waits to be sent to a node that only small messages should follow. */
     boolean isCongested(NodeId node);
 
-    /** Whether a linked node has named that capability in its session. */
-    boolean isCapable(NodeId node, String capability);
-
     /** How many lanes a link has. */
     int lanes();
 

@@ -31,14 +31,14 @@ class RosterClientTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1.0-SNAPSHOT, release 3 or earlier", "0.1.0-SNAPSHOT+4, release 4 of"})
-    void memberMoreThanOneReleaseBehindIsReportedWithTheOrderOfUpgrades(String version, String release) {
+    @ValueSource(strings = {"0.1.0-SNAPSHOT", "0.1.0-SNAPSHOT+4"})
+    void memberMoreThanOneReleaseBehindIsReportedWithTheOrderOfUpgrades(String version) {
         memberIs(MemberStatus.ALIVE, version);
 
         assertThat(problems.current()).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo(ProblemCode.GUARANTEE_WEAKENED);
             assertThat(problem.subject()).isEqualTo("other@test");
-            assertThat(problem.cause()).contains(release);
+            assertThat(problem.cause()).contains(version, "release 6");
             assertThat(problem.fix()).containsSubsequence("release 5", "release 6");
         });
     }

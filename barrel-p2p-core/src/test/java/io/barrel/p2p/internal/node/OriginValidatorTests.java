@@ -34,7 +34,6 @@ class OriginValidatorTests {
             GossipConfig.DEFAULT,
             new SplittableRandom(1),
             node -> false,
-            peer -> true,
             push -> false,
             new RecordingEffects<>(gossiped::add));
     private final OriginValidator origins = new OriginValidator(SELF, gossip, KEPT, outputs::add);

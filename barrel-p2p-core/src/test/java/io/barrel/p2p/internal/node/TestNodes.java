@@ -52,11 +52,6 @@ final class TestNodes {
         }
 
         @Override
-        default boolean isCapable(NodeId node, String capability) {
-            return isLinked(node);
-        }
-
-        @Override
         default int lanes() {
             return 8;
         }

@@ -35,11 +35,11 @@ public record Session(
         boolean dialBack,
         @Nullable NodeRegistration registration) {
 
-    /** The protocol version of this implementation. */
-    public static final int PROTOCOL_VERSION = 1;
-
-    /** Unless a session lists this capability, releases 2 and 3 do not replicate their data to its node. */
-    public static final String COORDINATION = "coordination";
+    /**
+     * The capability that every supported peer of protocol version 1 lists. Release 9 needs it to link to a node, and
+     * to broadcast to it in one hop.
+     */
+    public static final String MESH = "mesh";
 
     /** Takes copies of the collections. */
     public Session {

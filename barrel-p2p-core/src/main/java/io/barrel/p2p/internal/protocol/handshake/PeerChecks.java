@@ -208,10 +208,11 @@ record PeerChecks(LocalAuthContext local) {
                     AuthFailure.UNSUPPORTED_VERSION,
                     "the peer speaks session protocols " + range(theirs) + ", this node " + range(ours));
         }
-        if (theirs.capabilities().isEmpty()) {
-            // Release 1 has the same protocol version, but would ignore batches and requests to retransmit.
+        if (theirs.protocolMax() == 1 && !theirs.capabilities().contains(Session.MESH)) {
+            // These releases offer the same version as release 9, and can delete entries that this node lacks.
             throw new HandshakeException(
-                    AuthFailure.UNSUPPORTED_VERSION, "the peer runs release 1: upgrade it one release at a time");
+                    AuthFailure.UNSUPPORTED_VERSION,
+                    "the peer runs release 3 or earlier: upgrade it one release at a time");
         }
         if (!theirs.clusterName().equals(ours.clusterName())) {
             throw new HandshakeException(

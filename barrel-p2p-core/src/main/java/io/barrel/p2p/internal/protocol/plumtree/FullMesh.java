@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Recognizes a cluster in which all members are neighbours of an origin. It then sends a broadcast to each itself, in
@@ -22,7 +21,6 @@ final class FullMesh {
     private final NodeId self;
     private final Set<NodeId> members;
     private final Set<NodeId> neighbours;
-    private final Predicate<NodeId> capable;
     private long digest;
     private boolean complete;
 
@@ -30,11 +28,10 @@ final class FullMesh {
     private List<NodeId> ring = List.of();
 
     /** The sets are live views, whose changes are reported to {@link #invalidate}. */
-    FullMesh(NodeId self, Set<NodeId> members, Set<NodeId> neighbours, Predicate<NodeId> capable) {
+    FullMesh(NodeId self, Set<NodeId> members, Set<NodeId> neighbours) {
         this.self = self;
         this.members = members;
         this.neighbours = neighbours;
-        this.capable = capable;
     }
 
     void invalidate() {
@@ -67,9 +64,7 @@ final class FullMesh {
             for (NodeId node : known) {
                 digest += Hashing.xxh3_64().hashBytesToLong(node.value().getBytes(StandardCharsets.US_ASCII));
             }
-            complete = members.size() > 1
-                    && members.equals(neighbours)
-                    && neighbours.stream().allMatch(capable);
+            complete = members.size() > 1 && members.equals(neighbours);
             ring = neighbours.stream()
                     .sorted(Comparator.comparing((NodeId node) -> node.compareTo(self) < 0)
                             .thenComparing(Comparator.naturalOrder()))

@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plumtree {
 
-    /** The capability of a node that knows broadcasts to a {@link FullMesh}. Others would prune their tree apart. */
-    public static final String CAPABILITY = "mesh";
-
     /** How long announcements in a mesh wait, in milliseconds: they are needed only if the origin or a link fails. */
     static final long MESH_ANNOUNCE_MILLIS = 250;
 
@@ -92,7 +89,6 @@ public final class Plumtree {
      * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use
      *     it first
      * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
-     * @param capable whether a peer has the {@link #CAPABILITY}
      * @param outdated whether a recent broadcast is no longer true, so that it is not announced over a new edge or link
      * @param effects through which it acts
      */
@@ -101,7 +97,6 @@ public final class Plumtree {
             GossipConfig config,
             RandomGenerator random,
             Predicate<NodeId> congested,
-            Predicate<NodeId> capable,
             Predicate<Push> outdated,
             Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.self = self;
@@ -110,7 +105,7 @@ public final class Plumtree {
         this.congested = congested;
         this.outdated = outdated;
         this.effects = effects;
-        this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers(), capable);
+        this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers());
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
         this.missing = new MissingMessages(config.cacheBytes(), effects);

@@ -154,11 +154,10 @@ final class LineageTracker {
     }
 
     /** A sync session is complete. Returns whether this copy now has all that the peer had. */
-    boolean onSyncCompleted(SyncRound round) {
-        ReplicaSummary peer = round.peerSummary;
+    boolean onSyncCompleted(SyncRound round, ReplicaSummary peer) {
         int dropped = 0;
         if (isStale(peer)) {
-            if (peer == null || !round.withArchive || !history.isStaleRelativeTo(peer)) {
+            if (!round.withArchive || !history.isStaleRelativeTo(peer)) {
                 return false;
             }
             staleRelativeTo = null;
@@ -166,7 +165,7 @@ final class LineageTracker {
         } else if (!round.inDoubt.isEmpty()) {
             return false;
         }
-        if (peer == null || peer.isSynchronized()) {
+        if (peer.isSynchronized()) {
             if (round.lacking.isEmpty()) {
                 history.onConfirmed(round.startedWall);
             }

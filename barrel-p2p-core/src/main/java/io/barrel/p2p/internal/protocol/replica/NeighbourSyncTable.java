@@ -33,9 +33,8 @@ final class NeighbourSyncTable {
             return state == null || !state.full();
         }
 
-        /** A node of release 2 sends no summary, and counts as synchronized. */
         int distance() {
-            return state == null ? 0 : state.distance();
+            return state == null ? ReplicaSummary.FAR : state.distance();
         }
     }
 
@@ -71,7 +70,7 @@ final class NeighbourSyncTable {
         return all.remove(node) != null;
     }
 
-    void onSummary(NodeId node, @Nullable ReplicaSummary state) {
+    void onSummary(NodeId node, ReplicaSummary state) {
         Neighbour neighbour = all.get(node);
         if (neighbour != null) {
             neighbour.reported = true;

@@ -43,10 +43,6 @@ public final class ReplicaCodec {
 
     private static final int MAX_WANTED = EntryChunk.MAX_RANGES * DigestTree.MAX_LEAF;
 
-    /** Nodes of release 2 infer removals from what a copy lacks, unless it says that it has missed all time. */
-    private static final ReplicaProto.Gap GAP_OVER_ALL_TIME =
-            ReplicaProto.Gap.newBuilder().setTo(ReplicaFrame.MAX_WALL_MILLIS).build();
-
     private ReplicaCodec() {}
 
     /** Encodes a message, to at most {@link #MAX_BYTES} bytes. */
@@ -59,7 +55,7 @@ public final class ReplicaCodec {
                 .setDegraded(frame.degraded());
         ReplicaSummary state = frame.state();
         if (state != null) {
-            to.setState(encode(state)).addGaps(GAP_OVER_ALL_TIME);
+            to.setState(encode(state));
         }
         if (message instanceof Compare compare) {
             to.setCompare(encode(compare));

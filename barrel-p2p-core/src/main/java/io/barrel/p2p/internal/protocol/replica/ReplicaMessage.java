@@ -57,7 +57,7 @@ public sealed interface ReplicaMessage {
     /**
      * Answers {@link Push}: the next one may be sent.
      *
-     * @param refused the positions of the entries that were refused; release 3 names none
+     * @param refused the positions of the entries that were refused
      */
     record Pushed(long session, List<Integer> refused) implements ReplicaMessage {}
 

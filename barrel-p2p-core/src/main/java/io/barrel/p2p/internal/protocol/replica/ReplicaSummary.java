@@ -1,8 +1,8 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 /**
- * A summary of a node's copy of a durable replica, sent with each anti-entropy message. Nodes of release 2
- * send none. Times are in milliseconds since 1970.
+ * A summary of a node's copy of a durable replica, sent with each anti-entropy message. Times are in milliseconds
+ * since 1970.
  *
  * @param lineage the same for all copies that descend from one another; 0 before the first synchronization
  * @param lineageSince when the lineage began

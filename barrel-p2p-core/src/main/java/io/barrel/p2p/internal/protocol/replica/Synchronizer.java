@@ -488,12 +488,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     @Override
     public void onMessage(NodeId peer, @Nullable ReplicaSummary summary) {
-        if (summary != null) {
-            history.onProposal(summary.proposal());
-            lineages.detectMerge(summary, neighbours.stateOf(peer) == null);
+        if (summary == null) {
+            return;
         }
+        history.onProposal(summary.proposal());
+        lineages.detectMerge(summary, neighbours.stateOf(peer) == null);
         neighbours.onSummary(peer, summary);
-        if (summary != null && neighbours.stateOf(peer) != null) {
+        if (neighbours.stateOf(peer) != null) {
             lineages.onSummary(peer, summary);
             if (!state.isComplete() && summary.isSynchronized()) {
                 offered = Math.max(offered, summary.entries());
@@ -546,14 +547,12 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     public void onSyncCompleted(SyncRound session) {
         checkOverflow();
         ReplicaSummary peer = session.peerSummary;
-        if (session.epoch == epoch && !isFull() && lineages.onSyncCompleted(session)) {
+        if (peer != null && session.epoch == epoch && !isFull() && lineages.onSyncCompleted(session, peer)) {
             neighbours.onCopied(session.peer());
-            if (peer == null || session.withArchive || peer.full()) {
-                neighbours.onSyncCompleted(session.peer(), peer == null ? 0 : peer.distance(), session.startedAt);
+            if (session.withArchive || peer.full()) {
+                neighbours.onSyncCompleted(session.peer(), peer.distance(), session.startedAt);
             }
-            if (peer == null) {
-                becomeSynchronized();
-            } else if (peer.isSynchronized() && (session.withArchive || isSynchronized())) {
+            if (peer.isSynchronized() && (session.withArchive || isSynchronized())) {
                 view.hasServedCopy |= !peer.provisional();
                 history.inherit(peer);
                 becomeSynchronized();

@@ -57,9 +57,7 @@ public final class RosterCodec {
                         .setPort(member.address().port()))
                 .setSince(member.since())
                 .setReason(reason(member.reason()))
-                .setPortClosed(member.portClosed())
-                // Nodes of release 4 prune only while all present members say that they do.
-                .setPrunes(true);
+                .setPortClosed(member.portClosed());
         // Sorted, because equal members must have equal bytes.
         value.addAllMetadata(SessionCodec.toPairs(new TreeMap<>(member.metadata())));
         NodeId accuser = member.accuser();

@@ -33,9 +33,6 @@ public final class RosterView implements Roster {
 
     private static final Pattern RELEASE_SUFFIX = Pattern.compile("\\+(\\d{1,9})$");
 
-    /** The last release whose version has no release number. */
-    public static final int LAST_UNNUMBERED = 3;
-
     private static final WeakReference<Decoded> NOTHING = new WeakReference<>(null);
 
     /** The entry that is shown of each member. Only its status is decoded before it is read. */
@@ -112,10 +109,10 @@ public final class RosterView implements Roster {
         }
     }
 
-    /** The release number in a {@link Member#version}. */
+    /** The release number in a {@link Member#version}; 0 if it has none. */
     public static int releaseOf(String version) {
         Matcher suffix = RELEASE_SUFFIX.matcher(version);
-        return suffix.find() ? Integer.parseInt(suffix.group(1)) : LAST_UNNUMBERED;
+        return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
     }
 
     /** A member of that version is present. */

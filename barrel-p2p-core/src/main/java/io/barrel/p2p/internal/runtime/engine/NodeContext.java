@@ -24,7 +24,6 @@ import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
-import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
@@ -257,9 +256,9 @@ public final class NodeContext {
 
     private Session session() {
         return new Session(
-                Session.PROTOCOL_VERSION,
-                Session.PROTOCOL_VERSION,
-                List.of(Session.COORDINATION, Plumtree.CAPABILITY),
+                Version.protocol() - 1,
+                Version.protocol(),
+                List.of(Session.MESH),
                 address.self().address(),
                 incarnation.get(),
                 0,

@@ -152,7 +152,7 @@ final class SyncLog {
                         .log("Handed over {} to {}", counts, result.recipient());
             case NOBODY_STAYS ->
                 line(Level.INFO).log("No other node stays, so only the data directories keep {}", counts);
-            case REFUSED -> failed("the members that stay have no room, a failing disk, or too old a release", counts);
+            case REFUSED -> failed("the members that stay have no room or a failing disk", counts);
             case INCOMPLETE ->
                 failed(
                         result.lacking().isEmpty()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.internal.protocol.swim.RosterView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,6 +8,9 @@ import java.util.Properties;
 
 /** The version of this library, written into it by the build. */
 public final class Version {
+
+    /** Releases up to this one all have version 1 of the protocol. */
+    private static final int LAST_WITH_PROTOCOL_1 = 9;
 
     private static final String CURRENT = read();
 
@@ -18,6 +22,14 @@ public final class Version {
      */
     public static String current() {
         return CURRENT;
+    }
+
+    /**
+     * The version of the protocol, which grows by one with each release. A node offers it and the one before, so the
+     * handshake refuses a peer whose highest version is more than one behind.
+     */
+    public static int protocol() {
+        return RosterView.releaseOf(CURRENT) - LAST_WITH_PROTOCOL_1 + 1;
     }
 
     private static String read() {

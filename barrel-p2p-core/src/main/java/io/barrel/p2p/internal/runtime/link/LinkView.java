@@ -55,13 +55,6 @@ public final class LinkView implements NodeLinks {
     }
 
     @Override
-    public boolean isCapable(NodeId node, String capability) {
-        return links.link(node)
-                .filter(link -> link.session().capabilities().contains(capability))
-                .isPresent();
-    }
-
-    @Override
     public int lanes() {
         return Link.LANES;
     }

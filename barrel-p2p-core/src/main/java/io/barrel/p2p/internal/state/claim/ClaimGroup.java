@@ -118,8 +118,7 @@ final class ClaimGroup {
             if (counting.contains(claimEntry.party().node())) {
                 Claim claim = claimEntry.claim();
                 present.put(claimEntry.entry().owner(), claim);
-                participants.add(
-                        new Participant(claimEntry.entry().owner(), claim.eligible(), claim.seats(), claim.priority()));
+                participants.add(new Participant(claimEntry.entry().owner(), claim.eligible(), claim.seats()));
                 if (claim.joined() < first) {
                     first = claim.joined();
                     seats = claim.seats();

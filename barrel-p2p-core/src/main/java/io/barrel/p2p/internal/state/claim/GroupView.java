@@ -43,9 +43,8 @@ public final class GroupView {
      * @param node its name
      * @param eligible whether it may take seats now
      * @param seats how many seats the group has, according to that node; it gets none if the others have another number
-     * @param priority as in its {@link ClaimOptions}
      */
-    public record Participant(NodeId node, boolean eligible, int seats, int priority) {}
+    public record Participant(NodeId node, boolean eligible, int seats) {}
 
     /** How many seats the group has; 0 without participants. */
     public int seats() {

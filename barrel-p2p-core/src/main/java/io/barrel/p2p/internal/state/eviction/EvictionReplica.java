@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.state.eviction;
 
 import io.barrel.p2p.cache.CachesEmptied;
-import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
@@ -53,9 +52,6 @@ public final class EvictionReplica implements ReplicatedState {
      * each cache.
      */
     static final int MAX_ENTRIES = 100_000;
-
-    /** Stands for all keys in entries of release 4, whose entry without a key may be for release 3 only. */
-    private static final KeyHash ALL_KEYS = new KeyHash(-1, -1);
 
     /** Answers evictions after this node has left: it has no neighbours that would pass them on. */
     private static final CommandResult LEFT = CommandResult.refused("this node has left the cluster");
@@ -255,12 +251,11 @@ public final class EvictionReplica implements ReplicatedState {
         try {
             OwnedEntry owned = OwnedEntry.decode(entry);
             Eviction named = Eviction.of(owned.name());
-            KeyHash key = ALL_KEYS.equals(named.key()) ? null : named.key();
             EvictionValue value = EvictionValue.decode(owned.value());
             if (value == null) {
-                received.add(new Eviction(named.cache(), key));
-            } else if (!value.legacyOnly() && scope.shares(value.scope())) {
-                received.add(new Eviction(named.cache(), key, value.unless()));
+                received.add(named);
+            } else if (scope.shares(value.scope())) {
+                received.add(new Eviction(named.cache(), named.key(), value.unless()));
             }
         } catch (MalformedInputException e) {
             // The replica refuses the malformed entry, and reports that.

@@ -18,12 +18,6 @@ record EvictionValue(Scope scope, @Nullable KeyHash unless) {
     private static final byte ALWAYS = 0;
     private static final byte UNLESS = 1;
     private static final int UNLESS_BYTES = 1 + 2 * Long.BYTES;
-    private static final KeyHash LEGACY_ONLY = new KeyHash(-1, -2);
-
-    /** Whether a node of release 4 wrote it only for those of release 3, which ignore its condition. */
-    boolean legacyOnly() {
-        return LEGACY_ONLY.equals(unless);
-    }
 
     ByteString encode() {
         ByteBuffer head = ByteBuffer.allocate(UNLESS_BYTES);

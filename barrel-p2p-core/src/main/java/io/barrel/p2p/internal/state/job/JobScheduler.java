@@ -330,8 +330,7 @@ public final class JobScheduler {
         if (!job.joined) {
             job.joined = true;
             job.fit = true;
-            ClaimOptions seat =
-                    new ClaimOptions(1, Placement.SPREAD, false, AttemptFailover.PRIORITY, false, 1, 0, job.exclusive);
+            ClaimOptions seat = new ClaimOptions(1, Placement.SPREAD, false, 0, false, 1, 0, job.exclusive);
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(job.name), seat, false)));
         }
     }

@@ -217,8 +217,8 @@ public final class ReminderTopic {
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
             // A seat moves at once. Runs in progress end here, and the next holder can see them.
-            ClaimOptions options = new ClaimOptions(
-                    SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 0, ports.alwaysLeased());
+            ClaimOptions options =
+                    new ClaimOptions(SEATS, Placement.SPREAD, true, 0, false, 1, 0, ports.alwaysLeased());
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), options, false)));
         }
     }

@@ -17,12 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AttemptFailover {
 
-    /**
-     * The priority with which this node takes part in groups of jobs and topics. It has no effect on their placement,
-     * but release 4 refuses to pause the jobs of a node with less.
-     */
-    public static final int PRIORITY = 1;
-
     /** How long the holder of the seat waits for an assignee. */
     private static final long WAIT_MILLIS = 10_000;
 

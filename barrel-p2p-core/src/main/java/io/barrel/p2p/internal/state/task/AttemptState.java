@@ -8,24 +8,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param assignee the node that is to begin it; null for the holder of the seat
  * @param assignedFor from when on the assignee may begin it, in milliseconds since 1970
- * @param supervised set while it runs; without it, releases 4 and 5 refuse to interrupt it
- * @param timeoutMillis after how long that node interrupts it; 0 for never
+ * @param timeoutMillis after how long its node interrupts it; 0 for never
  * @param interrupt whether an operator has asked for that
  */
-public record AttemptState(
-        @Nullable NodeId assignee, long assignedFor, boolean supervised, long timeoutMillis, boolean interrupt) {
+public record AttemptState(@Nullable NodeId assignee, long assignedFor, long timeoutMillis, boolean interrupt) {
 
-    public static final AttemptState NONE = new AttemptState(null, 0, false, 0, false);
+    public static final AttemptState NONE = new AttemptState(null, 0, 0, false);
 
     static AttemptState assigned(NodeId assignee, long from) {
-        return new AttemptState(assignee, from, false, 0, false);
+        return new AttemptState(assignee, from, 0, false);
     }
 
     static AttemptState running(long timeoutMillis) {
-        return new AttemptState(null, 0, true, timeoutMillis, false);
+        return new AttemptState(null, 0, timeoutMillis, false);
     }
 
     AttemptState interrupted() {
-        return new AttemptState(assignee, assignedFor, supervised, timeoutMillis, true);
+        return new AttemptState(assignee, assignedFor, timeoutMillis, true);
     }
 }

@@ -36,7 +36,6 @@ final class StateExtrasCodec {
             value.setPresentAttempt(ReminderAttempt.newBuilder()
                     .setAssignee(assignee == null ? "" : assignee.value())
                     .setAssignedFor(attempt.assignedFor())
-                    .setSupervised(attempt.supervised())
                     .setTimeout(attempt.timeoutMillis())
                     .setInterrupt(attempt.interrupt()));
         }
@@ -70,7 +69,6 @@ final class StateExtrasCodec {
         return new AttemptState(
                 attempt.getAssignee().isEmpty() ? null : NodeId.of(attempt.getAssignee()),
                 number(attempt.getAssignedFor()),
-                attempt.getSupervised(),
                 number(attempt.getTimeout()),
                 attempt.getInterrupt());
     }

@@ -99,7 +99,7 @@ final class AttackFixture implements AutoCloseable {
         Session session = new Session(
                 1,
                 1,
-                List.of(Session.COORDINATION),
+                List.of(Session.MESH),
                 new PeerAddress("127.0.0.1", 9),
                 1,
                 0,

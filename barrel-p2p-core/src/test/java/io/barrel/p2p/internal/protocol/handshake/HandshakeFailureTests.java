@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two honest ends that do not fit, and everything that ends a handshake without malice. */
@@ -173,12 +175,17 @@ class HandshakeFailureTests {
         assertSessionRefused(bob.session("test", 64, 2, 3), AuthFailure.UNSUPPORTED_VERSION, "1 to 1", "2 to 3");
     }
 
-    @Test
-    void nodeWithoutCapabilitiesIsRefusedAsTooOld() {
-        alice.session =
-                new Session(1, 1, List.of(), alice.session.address(), 7, 0, 64, "test", Map.of(), null, false, null);
+    static Stream<List<String>> capabilitiesOfReleases1To3() {
+        return Stream.of(List.of(), List.of("messages-2", "coordination"));
+    }
 
-        assertSessionRefused(bob, AuthFailure.UNSUPPORTED_VERSION, "release 1");
+    @ParameterizedTest
+    @MethodSource("capabilitiesOfReleases1To3")
+    void releaseThatCanDeleteEntriesIsRefusedDespiteItsProtocolVersion(List<String> capabilities) {
+        alice.session =
+                new Session(1, 1, capabilities, alice.session.address(), 7, 0, 64, "test", Map.of(), null, false, null);
+
+        assertSessionRefused(bob, AuthFailure.UNSUPPORTED_VERSION, "release 3 or earlier");
     }
 
     @Test

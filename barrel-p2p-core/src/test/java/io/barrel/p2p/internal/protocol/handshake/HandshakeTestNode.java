@@ -75,7 +75,7 @@ public final class HandshakeTestNode {
         session = new Session(
                 protocolMin,
                 protocolMax,
-                List.of("streams"),
+                List.of(Session.MESH),
                 new PeerAddress("10.0.0.1", 9100),
                 7,
                 0,

@@ -61,13 +61,6 @@ class FullMeshTests {
     }
 
     @Test
-    void treeIsUsedWithANodeThatLacksTheCapability() {
-        assertThat(meshOf("a", "old").publish("x").sent("a", Push.class))
-                .extracting(Push::mesh)
-                .containsExactly(0L);
-    }
-
-    @Test
     void receiverOnlyAnnouncesItInCaseTheOriginFails() {
         Push push = fromOriginToSelfAndB();
         PlumtreeFixture machine = meshOf("origin", "b").receive("origin", push);
@@ -196,7 +189,7 @@ class FullMeshTests {
             }
         };
 
-        assertThat(new FullMesh(node("self"), members, Set.of(), peer -> true).isCoveredBy(Push.KEEP_TREE))
+        assertThat(new FullMesh(node("self"), members, Set.of()).isCoveredBy(Push.KEEP_TREE))
                 .isFalse();
     }
 
@@ -204,7 +197,7 @@ class FullMeshTests {
     void digestIsTheSumOfTheHashesOfAllKnownNames(Inputs inputs) {
         Set<NodeId> members = new HashSet<>();
         Set<NodeId> neighbours = new HashSet<>();
-        FullMesh mesh = new FullMesh(node("self"), members, neighbours, peer -> true);
+        FullMesh mesh = new FullMesh(node("self"), members, neighbours);
         for (int step = 0; step < 50; step++) {
             Set<NodeId> changed = inputs.nextBoolean() ? members : neighbours;
             NodeId node = node("n" + inputs.intBetween(0, 3));

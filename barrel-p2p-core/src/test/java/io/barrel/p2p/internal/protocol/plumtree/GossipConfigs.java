@@ -27,6 +27,7 @@ public final class GossipConfigs {
                 cacheAge,
                 cacheBytes,
                 queueLength,
-                queueBytes);
+                queueBytes,
+                GossipConfig.DEFAULT.listenerThreads());
     }
 }

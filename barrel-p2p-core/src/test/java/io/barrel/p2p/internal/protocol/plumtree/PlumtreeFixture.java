@@ -37,7 +37,6 @@ public final class PlumtreeFixture {
                 config,
                 new SplittableRandom(7),
                 congested::contains,
-                peer -> !peer.name().equals("old"),
                 push -> false,
                 new RecordingEffects<>(this::on));
     }

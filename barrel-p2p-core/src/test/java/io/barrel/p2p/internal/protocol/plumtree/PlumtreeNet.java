@@ -67,7 +67,6 @@ final class PlumtreeNet {
                     GossipConfig.DEFAULT,
                     random.split(),
                     peer -> random.nextDouble() < congestion,
-                    peer -> true,
                     push -> false,
                     new RecordingEffects<>(this::on));
         }

@@ -223,25 +223,6 @@ class HorizonTests {
     }
 
     @Test
-    void archivedTombstoneEndsTheEntryOfANodeOfRelease2() {
-        Node a = start("a");
-        Node old = start("old");
-        old.released = true;
-        a.put("removed", "v");
-        net.run(WHILE);
-        net.unlink(a, old);
-        net.loss = 1;
-        remove(a, "removed");
-        remove(a, "never there");
-        net.run(Duration.ofHours(2));
-        net.link(a, old);
-        net.run(WHILE);
-
-        assertThat(old.content()).containsOnlyKeys("removed");
-        assertThat(keys(old)).isEmpty();
-    }
-
-    @Test
     void oldestTombstonesAreDroppedWhenThereAreTooManyAndCountAgainstNoWrite() {
         net.maxTombstones = 1_000;
         Node a = start("a");

@@ -23,7 +23,6 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.property.Inputs;
 import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -72,14 +71,11 @@ class ReplicaCodecTests {
     }
 
     @Test
-    void summaryIsSentWithAGapOverAllTimeForRelease2() throws IOException {
+    void summarySurvivesTheRoundTrip() {
         ReplicaSummary state = new ReplicaSummary(-7, 5, 3, 2, true, 11, true);
         ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1, List.of()), 0, state, false));
 
         assertThat(ReplicaCodec.decode(encoded).orElseThrow().state()).isEqualTo(state);
-        assertThat(ReplicaProto.ReplicaMessage.parseFrom(encoded).getGapsList())
-                .extracting(ReplicaProto.Gap::getTo)
-                .containsExactly(ReplicaFrame.MAX_WALL_MILLIS);
     }
 
     @Test

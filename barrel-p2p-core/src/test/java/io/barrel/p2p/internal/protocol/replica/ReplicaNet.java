@@ -92,9 +92,6 @@ final class ReplicaNet {
         /** Whether its roster shows other members, though it may have no neighbour. */
         boolean hasPeers;
 
-        /** Whether it sends no state of its copy, as release 2. */
-        boolean released;
-
         private long heartbeatAt = now;
         private boolean off;
 
@@ -232,7 +229,7 @@ final class ReplicaNet {
                     "services",
                     send.message(ReplicaEnvelope.class).message(),
                     0,
-                    released ? null : send.message(ReplicaEnvelope.class).state(),
+                    send.message(ReplicaEnvelope.class).state(),
                     false));
             bytes += encoded.remaining();
             messages.add(send.message(ReplicaEnvelope.class).message());
@@ -240,7 +237,7 @@ final class ReplicaNet {
             if (to != null && !linksDead) {
                 later(now + latency, () -> {
                     ReplicaFrame frame = ReplicaCodec.decode(encoded).orElseThrow();
-                    to.handle(new ReplicaInput.Received(id, frame.message(), to.released ? null : frame.state()));
+                    to.handle(new ReplicaInput.Received(id, frame.message(), frame.state()));
                 });
             }
         }

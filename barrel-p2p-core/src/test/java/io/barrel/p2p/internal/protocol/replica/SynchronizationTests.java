@@ -142,19 +142,6 @@ class SynchronizationTests {
     }
 
     @Test
-    void nodeOfRelease2IsCopiedButConfirmsNoHandOver() {
-        Node founder = founder(100);
-        founder.released = true;
-        Node joiner = empty("joiner");
-        net.link(joiner, founder);
-        net.run(MOMENT);
-
-        assertThat(joiner.isSynchronized()).isTrue();
-        assertThat(joiner.replica.size()).isEqualTo(100);
-        assertThat(handOver(joiner, founder)).isEqualTo(Receipt.REFUSED);
-    }
-
-    @Test
     void joinerWhoseSourceDiesReportsAPartialCopy() {
         Node founder = founder(5_000);
         Node joiner = empty("joiner");

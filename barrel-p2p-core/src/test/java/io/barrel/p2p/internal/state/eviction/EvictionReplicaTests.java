@@ -18,7 +18,6 @@ import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
@@ -154,20 +153,6 @@ class EvictionReplicaTests {
         Eviction conditional = new Eviction("c", KeyHash.of("a"), KeyHash.of("value"));
         Eviction plain = new Eviction("c", KeyHash.of("b"));
         assertThat(received(broadcastTogether(conditional, plain))).containsExactly(conditional, plain);
-    }
-
-    @Test
-    void entryThatRelease4WritesForRelease3IsIgnored() {
-        ByteString value = ByteString.fromHex("01" + new KeyHash(-1, -2)).concat(ScopeCodec.encode(Scope.NONE));
-        ReplicaEntry entry = new OwnedEntry("c/", OTHER, LONG_AGO, wall << 16, value).encode();
-        assertThat(received(List.of(entry))).isEmpty();
-    }
-
-    @Test
-    void clearThatRelease4HasMovedToAnotherKeyIsApplied() {
-        ByteString value = new EvictionValue(Scope.NONE, null).encode();
-        ReplicaEntry entry = new OwnedEntry("c/" + new KeyHash(-1, -1), OTHER, LONG_AGO, wall << 16, value).encode();
-        assertThat(received(List.of(entry))).containsExactly(Eviction.ofAll("c"));
     }
 
     @Test

@@ -25,7 +25,6 @@ class StateExtrasCodecFuzzTests {
                         .setFormerFirst(data.consumeInt())
                         .setFormerUntil(data.consumeLong()))
                 .setPresentAttempt(ReminderAttempt.newBuilder()
-                        .setSupervised(data.consumeBoolean())
                         .setInterrupt(data.consumeBoolean())
                         .setAssignedFor(data.consumeInt())
                         .setTimeout(data.consumeLong())

@@ -68,9 +68,7 @@ record ForwardedMessage(Target target, Message<byte[]> message) {
             headers.addNativeHeader(Fields.readText(pairs), Fields.readText(pairs));
         }
         byte[] payload = Fields.readBytes(in);
-        if (in.hasRemaining()) { // messages of release 4 end here
-            typed.read(Fields.read(in), headers::setHeader);
-        }
+        typed.read(Fields.read(in), headers::setHeader);
         return new ForwardedMessage(target, MessageBuilder.createMessage(payload, headers.getMessageHeaders()));
     }
 }

@@ -37,7 +37,7 @@ final class Instances {
     /** The metadata that tells an instance from a restarted one of the same name. */
     private static final String ID = "id";
 
-    /** The metadata of an instance that takes frames for sessions and closes them, which release 4 does not. */
+    /** Release 9 sends logouts and frames for sessions only to instances with this metadata. */
     private static final String REVISION = "revision";
 
     /** What a node charges for a queued message besides its payload (docs/reference/limits.md). */
@@ -119,18 +119,11 @@ final class Instances {
 
     private Recipient recipient(ServiceInstance other) {
         String itsId = other.metadata().getOrDefault(ID, "");
-        boolean current = other.metadata().containsKey(REVISION);
         return known.compute(
                 other.node(),
                 (to, old) -> old != null && old.id.equals(itsId)
                         ? old
-                        : new Recipient(to, itsId, current, new SendBackpressure(), new AtomicBoolean()));
-    }
-
-    /** Whether an instance that {@link #others} has listed runs the current release. */
-    boolean isCurrent(NodeId other) {
-        Recipient recipient = known.get(other);
-        return recipient != null && recipient.current;
+                        : new Recipient(to, itsId, new SendBackpressure(), new AtomicBoolean()));
     }
 
     /** Notifies the instances that have missed messages, once they are back. To be called periodically. */
@@ -164,11 +157,6 @@ final class Instances {
         Set<NodeId> unconfirmed = ConcurrentHashMap.newKeySet();
         CompletionStage<Integer> closed = CompletableFuture.completedStage(0);
         for (Recipient to : recipientsOfAll()) {
-            if (!to.current) {
-                problems.onEarlierRelease("A logout or another request to close sessions", to.node);
-                unconfirmed.add(to.node);
-                continue;
-            }
             CompletionStage<Integer> there = node.messaging()
                     .request(to.node, closeAddress(), selection.toBuffer(), TIMEOUT)
                     .thenApply(reply -> Integer.valueOf(Fields.readText(reply)))
@@ -189,10 +177,8 @@ final class Instances {
     /** Sends to one instance; {@code what} begins the sentence of a problem. */
     void sendTo(NodeId other, String what, Fields content) {
         Recipient to = known.get(other);
-        if (to != null && to.current) {
+        if (to != null) {
             send(to, what, new Fields().add(content).toBuffer());
-        } else if (to != null) {
-            problems.onEarlierRelease(what, other);
         }
     }
 
@@ -249,6 +235,5 @@ final class Instances {
         });
     }
 
-    private record Recipient(
-            NodeId node, String id, boolean current, SendBackpressure backpressure, AtomicBoolean gap) {}
+    private record Recipient(NodeId node, String id, SendBackpressure backpressure, AtomicBoolean gap) {}
 }

@@ -157,7 +157,7 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
         while (node.node()
                         .filter(info -> info.state() == NodeState.JOINED && info.catchingUp())
                         .isPresent()
-                || !instances.others().stream().allMatch(this::isAttached)) {
+                || !instances.others().stream().allMatch(replication::hasUsersOf)) {
             if (System.nanoTime() - deadline > 0) {
                 log.warn("STOMP clients may miss messages: not all of {} respond. Check UDP", instances.others());
                 break;
@@ -165,10 +165,6 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
         presence.begin();
-    }
-
-    private boolean isAttached(NodeId other) {
-        return instances.isCurrent(other) ? replication.hasUsersOf(other) : replication.isKnownTo(other);
     }
 
     /** A node that has left gets no messages, so its clients must reconnect to another instance, if there is one. */

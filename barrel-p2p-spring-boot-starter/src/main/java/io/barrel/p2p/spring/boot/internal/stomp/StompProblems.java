@@ -36,10 +36,6 @@ final class StompProblems {
         problems.record(CALLS_FAILING, subject, count -> CALLS_FAILING.warning(subject, failed(count, latest), fix));
     }
 
-    void onEarlierRelease(String what, Object instance) {
-        onRefused(what, instance + " runs an earlier release of Barrel P2P", "Finish the rolling update.");
-    }
-
     private static String failed(long count, String latest) {
         return Problem.count(count, "failed STOMP message") + " so far. " + LogSafeText.of(latest) + ".";
     }

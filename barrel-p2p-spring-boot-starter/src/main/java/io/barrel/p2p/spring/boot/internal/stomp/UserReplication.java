@@ -81,13 +81,7 @@ final class UserReplication {
         }
     }
 
-    /** Whether an instance has contacted this one, and so sends it its messages. */
-    synchronized boolean isKnownTo(NodeId node) {
-        Peer peer = peers.get(node);
-        return peer != null && !peer.remoteEpoch.isEmpty();
-    }
-
-    /** Whether all users that an instance had when it learned of this one have arrived. Release 4 does not say so. */
+    /** Whether all users that an instance had when it learned of this one have arrived. */
     synchronized boolean hasUsersOf(NodeId node) {
         Peer peer = peers.get(node);
         return peer != null && peer.complete;

@@ -134,10 +134,7 @@ class ForwardedMessageTests {
 
     @Test
     void truncatedMessageIsRefused() {
-        // Release 4 ends before the last field, which is empty here.
-        int ofRelease4 = encoded().remaining() - Integer.BYTES;
-        assertThat(headersOf(encoded().limit(ofRelease4))).containsKey("nativeHeaders");
-        for (int length = 0; length < ofRelease4; length++) {
+        for (int length = 0; length < encoded().remaining(); length++) {
             ByteBuffer truncated = encoded().limit(length);
             assertThatThrownBy(() -> ForwardedMessage.decode(truncated, typed))
                     .isInstanceOf(MalformedInputException.class);

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.scope.Scope;
-import io.barrel.p2p.spring.boot.stomp.StompSessions.Outcome;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
@@ -16,8 +14,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,23 +105,6 @@ class InstancesTests {
             cluster.advance(PATIENCE);
 
             assertThat(all).map(one -> one.received.size()).containsExactly(0, 1, 1, 0, 0);
-        }
-    }
-
-    @Test
-    void logoutThatAnEarlierReleaseIgnoresIsAProblem() {
-        try (InMemoryCluster cluster = cluster(2, 1)) {
-            Bridged current = new Bridged(cluster.node(0));
-            cluster.node(1).p2p().services().register("stomp:chat", Map.of(), MessageHandler.consuming(message -> {}));
-            cluster.advanceUntil(() -> !current.instances.others().isEmpty(), PATIENCE);
-
-            assertThat(current.instances.closeEverywhere(
-                            new Fields().add("login").add("hash")))
-                    .isCompletedWithValue(new Outcome(0, Set.copyOf(current.instances.others())));
-
-            cluster.advance(Duration.ofSeconds(1));
-            assertThat(current.node.p2p().problems().current().toString())
-                    .contains("A logout", "runs an earlier release", "Finish the rolling update.");
         }
     }
 

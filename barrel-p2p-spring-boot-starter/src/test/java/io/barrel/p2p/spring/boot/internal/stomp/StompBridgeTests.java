@@ -189,7 +189,7 @@ class StompBridgeTests {
         NodeApplication first = start();
         open(first, "ada");
         NodeApplication second = start();
-        assertThat(users(second).replication.isKnownTo(first.name())).isTrue();
+        assertThat(users(second).replication.hasUsersOf(first.name())).isTrue();
 
         second.context.restart();
 
@@ -213,7 +213,7 @@ class StompBridgeTests {
         assertThat(new Tab(second, "ben").closed)
                 .succeedsWithin(LONG_AWAIT_TIMEOUT)
                 .matches(CloseStatus.GOING_AWAY::equalsCode);
-        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.isKnownTo(second.name()));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.hasUsersOf(second.name()));
 
         first.context.getBean("p2pLeaveLifecycle", SmartLifecycle.class).stop();
 
@@ -229,7 +229,7 @@ class StompBridgeTests {
         Tab stale = open(second, "ben");
         NodeId name = second.name();
         second.node().stop();
-        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.isKnownTo(name));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> !users(first).replication.hasUsersOf(name));
 
         template(first).convertAndSend("/topic/news", "missed");
         second.node().start();
