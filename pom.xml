@@ -53,6 +53,54 @@
              pass over these names, and src/released/keep deletes them. Each has a line, without spaces or type arguments, that ends in a semicolon:
              io.barrel.p2p.Type;  io.barrel.p2p.Type#CONSTANT;  io.barrel.p2p.Type$Nested#method(java.lang.String,int);  io.barrel.p2p.Type#Type(long); -->
         <released.removals>
+            io.barrel.p2p.BarrelP2pConfig#BarrelP2pConfig(io.barrel.p2p.wire.NodeId,java.lang.String,java.lang.String,java.lang.String,int,java.lang.String,int,java.nio.file.Path,java.nio.file.Path,java.nio.file.Path,io.barrel.p2p.security.TlsConfig,java.util.List,java.util.List,io.barrel.p2p.membership.HyParViewConfig,io.barrel.p2p.gossip.GossipConfig,io.barrel.p2p.replica.ReplicaConfig,io.barrel.p2p.roster.RosterConfig,io.barrel.p2p.messaging.MessagingConfig,io.barrel.p2p.engine.ChannelGcConfig,io.barrel.p2p.relay.RelayConfig,java.util.concurrent.ThreadFactory,io.barrel.p2p.security.AuthConfig,java.util.List,java.util.Map,io.barrel.p2p.transport.LinkConfig,int,int,int);
+            io.barrel.p2p.backup.Backups#forceBackup();
+            io.barrel.p2p.engine.JoinAttempts#JoinAttempts(int,int,java.util.Map);
+            io.barrel.p2p.engine.NodeInfo#NodeInfo(io.barrel.p2p.wire.Peer,io.barrel.p2p.engine.NodeState,java.time.Instant,long,java.lang.String,java.lang.String,java.time.Instant,java.nio.file.Path);
+            io.barrel.p2p.engine.NodeInfo#NodeInfo(io.barrel.p2p.wire.Peer,io.barrel.p2p.engine.NodeState,java.time.Instant,long,java.lang.String,java.lang.String,java.time.Instant,java.nio.file.Path,io.barrel.p2p.engine.JoinAttempts);
+            io.barrel.p2p.engine.NodeInfo#NodeInfo(io.barrel.p2p.wire.Peer,io.barrel.p2p.engine.NodeState,java.time.Instant,long,java.lang.String,java.lang.String,java.time.Instant,java.nio.file.Path,io.barrel.p2p.engine.JoinAttempts,boolean);
+            io.barrel.p2p.engine.NodeInfo#NodeInfo(io.barrel.p2p.wire.Peer,io.barrel.p2p.engine.NodeState,java.time.Instant,long,java.lang.String,java.lang.String,java.time.Instant,java.nio.file.Path,io.barrel.p2p.engine.JoinAttempts,boolean,int);
+            io.barrel.p2p.gossip.Broadcast#Broadcast(java.lang.String,io.barrel.p2p.wire.NodeId,java.nio.ByteBuffer);
+            io.barrel.p2p.gossip.Gossip#publish(java.lang.String,java.nio.ByteBuffer,java.util.Map);
+            io.barrel.p2p.gossip.GossipConfig#GossipConfig(int,java.time.Duration,java.time.Duration,java.time.Duration,int,java.time.Duration,long,int,long);
+            io.barrel.p2p.leader.Candidacy#decided(java.time.Duration);
+            io.barrel.p2p.leader.Candidacy#guarantee();
+            io.barrel.p2p.leader.Guarantee#MAJORITY;
+            io.barrel.p2p.leader.LeaderElection#resign(java.lang.String,java.time.Duration);
+            io.barrel.p2p.map.ReplicatedMap#listen(java.lang.Object,io.barrel.p2p.map.MapListener);
+            io.barrel.p2p.map.ReplicatedMap#putAll(java.util.Map);
+            io.barrel.p2p.map.ReplicatedMap#putEphemeral(java.lang.Object,java.lang.Object);
+            io.barrel.p2p.map.ReplicatedMap#putKeepingExpiry(java.lang.Object,java.lang.Object);
+            io.barrel.p2p.map.ReplicatedMap#putWhileHere(java.lang.Object,java.lang.Object);
+            io.barrel.p2p.messaging.Messaging#send(io.barrel.p2p.wire.NodeId,java.lang.String,java.nio.ByteBuffer,java.util.Map);
+            io.barrel.p2p.roster.Member#Member(io.barrel.p2p.wire.NodeId,long,io.barrel.p2p.roster.MemberStatus,io.barrel.p2p.wire.PeerAddress,java.util.Map,java.time.Instant,io.barrel.p2p.wire.NodeId,io.barrel.p2p.event.SuspicionReason);
+            io.barrel.p2p.schedule.JobOperationException$Reason#EARLIER_RELEASE;
+            io.barrel.p2p.schedule.JobStatus#pauseIgnoredBy();
+            io.barrel.p2p.schedule.JobStatus#runningAt();
+            io.barrel.p2p.schedule.ReminderStatus#runningAt();
+            io.barrel.p2p.schedule.Reminders#comeNow(java.lang.String,java.lang.String);
+            io.barrel.p2p.schedule.Reminders#fireNow(java.lang.String,java.lang.String);
+            io.barrel.p2p.schedule.Reminders#handle(java.lang.String,io.barrel.p2p.schedule.HandlerOptions,io.barrel.p2p.schedule.Job);
+            io.barrel.p2p.schedule.Reminders#handle(java.lang.String,java.time.Duration,io.barrel.p2p.schedule.Job);
+            io.barrel.p2p.schedule.Reminders#interrupt(java.lang.String,java.lang.String);
+            io.barrel.p2p.schedule.Schedules#delete(java.lang.String);
+            io.barrel.p2p.schedule.Schedules#interrupt(java.lang.String);
+            io.barrel.p2p.schedule.Schedules#pause(java.lang.String);
+            io.barrel.p2p.schedule.Schedules#resume(java.lang.String);
+            io.barrel.p2p.schedule.Schedules#runNow(java.lang.String);
+            io.barrel.p2p.schedule.Schedules#turnOff(java.lang.String);
+            io.barrel.p2p.security.AuthConfig#AuthConfig(boolean,io.barrel.p2p.security.TrustMode,java.time.Duration,java.time.Duration,java.util.List,int,java.util.List,io.barrel.p2p.security.Cookie,io.barrel.p2p.security.KeySuccession);
+            io.barrel.p2p.security.KeyRotation#prepareIdentity();
+            io.barrel.p2p.security.TrustStore#pinNext(io.barrel.p2p.wire.NodeId,io.barrel.p2p.security.PublicKey);
+            io.barrel.p2p.service.ServiceRegistry#callRepeatable(java.lang.String,java.nio.ByteBuffer,java.util.Map,java.time.Duration);
+            io.barrel.p2p.service.ServiceRegistry#callRepeatable(java.lang.String,java.nio.ByteBuffer,java.util.Map,java.time.Duration,io.barrel.p2p.service.InstanceChoice);
+            io.barrel.p2p.service.ServiceRegistry#cast(java.lang.String,java.nio.ByteBuffer,java.util.Map);
+            io.barrel.p2p.spring.boot.schedule.P2pReminders#about(io.barrel.p2p.schedule.ReminderStatus,java.lang.Class);
+            io.barrel.p2p.spring.boot.schedule.P2pReminders#comeNow(java.lang.String,java.lang.String);
+            io.barrel.p2p.spring.boot.service.P2pRepeatable;
+            io.barrel.p2p.store.StoreContent;
+            io.barrel.p2p.store.StoreStatus#opened(io.barrel.p2p.store.StoreContent,long,long);
+            io.barrel.p2p.transport.TransportStatistics#TransportStatistics(long,long,int,int,int,long,long,long,long);
         </released.removals>
         <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
         <owner.name/>

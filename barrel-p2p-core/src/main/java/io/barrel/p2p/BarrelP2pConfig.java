@@ -125,68 +125,6 @@ public record BarrelP2pConfig(
         AdvertisementValidator.checkMetadata(metadata);
     }
 
-    /** A configuration without options of further parts. */
-    public BarrelP2pConfig(
-            @Nullable NodeId nodeName,
-            String namePrefix,
-            String clusterName,
-            String bindAddress,
-            int listenPort,
-            @Nullable String advertiseHost,
-            int advertisePort,
-            Path dataDir,
-            @Nullable Path keyDir,
-            @Nullable Path certDir,
-            TlsConfig tls,
-            List<String> contactNodes,
-            List<DiscoveryBackend> discovery,
-            HyParViewConfig membership,
-            GossipConfig gossip,
-            ReplicaConfig replica,
-            RosterConfig roster,
-            MessagingConfig messaging,
-            ChannelGcConfig channelGc,
-            RelayConfig relay,
-            @Nullable ThreadFactory threads,
-            AuthConfig auth,
-            List<AdmissionPolicy> admission,
-            Map<String, String> metadata,
-            LinkConfig link,
-            int maxPendingHandshakes,
-            int retryAbove,
-            int ringSize) {
-        this(
-                nodeName,
-                namePrefix,
-                clusterName,
-                bindAddress,
-                listenPort,
-                advertiseHost,
-                advertisePort,
-                dataDir,
-                keyDir,
-                certDir,
-                tls,
-                contactNodes,
-                discovery,
-                membership,
-                gossip,
-                replica,
-                roster,
-                messaging,
-                channelGc,
-                relay,
-                threads,
-                auth,
-                admission,
-                metadata,
-                link,
-                maxPendingHandshakes,
-                retryAbove,
-                ringSize,
-                List.of());
-    }
-
     /** A builder with the defaults. */
     public static Builder builder() {
         return new Builder();

@@ -76,7 +76,7 @@ class ByzantineMemberTests {
     void malformedGossipOfServicesIsRefusedAndHarmsNothing() {
         ReplicaEntry junk =
                 new ReplicaEntry(ByteString.copyFromUtf8("junk"), ByteString.copyFrom(new byte[16]), ByteString.EMPTY);
-        try (LogCapture log = new LogCapture("io.barrel.p2p.access.Refusals")) {
+        try (LogCapture log = new LogCapture("io.barrel.p2p.Problems")) {
             broadcast(1, SERVICES, ByteBuffer.wrap(new byte[] {-1, -1, -1}));
             broadcast(2, SERVICES, ReplicaCodec.encodeEntries(List.of(junk)));
 

@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.claim.LossReason;
-import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
-import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.Leader;
 import io.barrel.p2p.leader.LeaderChanged;
 import io.barrel.p2p.leader.LeaderElection;
@@ -162,18 +160,5 @@ class LeaderElectionTests extends LocalNodesTest {
         candidacies.add(nodes.get(1).p2p.leaders().campaign(ROLLUP));
         fit.set(false);
         awaitLeader(0);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void guaranteeThatCannotBeGivenIsRefused() {
-        LocalNode node = node("n0", UnaryOperator.identity());
-        CandidacyOptions majority =
-                CandidacyOptions.builder().guarantee(Guarantee.MAJORITY).build();
-        assertThatExceptionOfType(InvalidConfigurationException.class)
-                .isThrownBy(() -> node.p2p.leaders().campaign(ROLLUP, majority))
-                .withMessageContaining("MAJORITY")
-                .withMessageContaining("EXCLUSIVE")
-                .withMessageContaining("BEST_EFFORT");
     }
 }

@@ -31,9 +31,7 @@ public interface Backups {
      * As {@link #backup}, but also on a node that is not synchronized, to rescue what it has. Such a copy may lack
      * entries of the cluster, and is called {@code backup-<time>-partial.db}.
      */
-    default BackupFile forceBackup() {
-        return backup();
-    }
+    BackupFile forceBackup();
 
     /**
      * The files that can be exported, imported and deleted, sorted by name: those whose names end in {@code .db} or

@@ -18,15 +18,10 @@ import java.util.Map;
 public record JoinAttempts(int contacts, int refused, Map<String, String> reasons, boolean first) {
 
     /** Before the first attempt, or for a node that has joined. */
-    public static final JoinAttempts NONE = new JoinAttempts(0, 0, Map.of());
+    public static final JoinAttempts NONE = new JoinAttempts(0, 0, Map.of(), false);
 
     /** Copies the reasons and keeps their order. */
     public JoinAttempts {
         reasons = Collections.unmodifiableMap(new LinkedHashMap<>(reasons));
-    }
-
-    /** The results of a node that is not known to be the first. */
-    public JoinAttempts(int contacts, int refused, Map<String, String> reasons) {
-        this(contacts, refused, reasons, false);
     }
 }

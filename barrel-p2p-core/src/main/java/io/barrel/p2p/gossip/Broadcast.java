@@ -20,11 +20,6 @@ public record Broadcast(String topic, NodeId origin, ByteBuffer payload, Map<Str
         context = Map.copyOf(context);
     }
 
-    /** A broadcast without context. */
-    public Broadcast(String topic, NodeId origin, ByteBuffer payload) {
-        this(topic, origin, payload, Map.of());
-    }
-
     @Override
     public ByteBuffer payload() {
         return payload.duplicate();

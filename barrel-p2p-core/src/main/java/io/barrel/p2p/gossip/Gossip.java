@@ -34,15 +34,12 @@ public interface Gossip {
     CompletionStage<Void> publish(String topic, ByteBuffer payload);
 
     /**
-     * As {@link #publish(String, ByteBuffer)}, with a context for the listeners. An implementation without support for
-     * contexts publishes without it.
+     * As {@link #publish(String, ByteBuffer)}, with a context for the listeners.
      *
      * @param context what listeners get in addition to the payload, such as the trace; a few short pairs
      * @throws IllegalArgumentException also if the context is out of bounds
      */
-    default CompletionStage<Void> publish(String topic, ByteBuffer payload, Map<String, String> context) {
-        return publish(topic, payload);
-    }
+    CompletionStage<Void> publish(String topic, ByteBuffer payload, Map<String, String> context);
 
     /** As {@link #publish(String, ByteBuffer)}. */
     default CompletionStage<Void> publish(String topic, byte[] payload) {

@@ -31,8 +31,6 @@ public record GossipConfig(
         long queueBytes,
         int listenerThreads) {
 
-    private static final int DEFAULT_THREADS = 64;
-
     /** The defaults that docs/reference/configuration.md lists. */
     public static final GossipConfig DEFAULT = new GossipConfig(
             1 << 20,
@@ -43,7 +41,8 @@ public record GossipConfig(
             Duration.ofSeconds(60),
             32 << 20,
             65_536,
-            16 << 20);
+            16 << 20,
+            64);
 
     /**
      * Checks the bounds.
@@ -62,30 +61,6 @@ public record GossipConfig(
         ConfigChecks.range("gossip.queue-length", queueLength, 1, 65_536);
         ConfigChecks.range("gossip.queue-bytes", queueBytes, maxBroadcast, 1L << 30);
         ConfigChecks.range("gossip.listener-threads", listenerThreads, 1, 10_000);
-    }
-
-    /** With the default number of threads. */
-    public GossipConfig(
-            int maxBroadcast,
-            Duration announceDelay,
-            Duration graftTimeout,
-            Duration nextGraftTimeout,
-            int optimizationThreshold,
-            Duration cacheAge,
-            long cacheBytes,
-            int queueLength,
-            long queueBytes) {
-        this(
-                maxBroadcast,
-                announceDelay,
-                graftTimeout,
-                nextGraftTimeout,
-                optimizationThreshold,
-                cacheAge,
-                cacheBytes,
-                queueLength,
-                queueBytes,
-                DEFAULT_THREADS);
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

@@ -3,7 +3,6 @@ package io.barrel.p2p.leader;
 import io.barrel.p2p.event.Subscription;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,9 +15,7 @@ public interface Candidacy extends AutoCloseable {
     String election();
 
     /** The guarantee with which this node takes part. */
-    default Guarantee guarantee() {
-        return Guarantee.BEST_EFFORT;
-    }
+    Guarantee guarantee();
 
     /** The leadership of this node; empty if it is not the leader now. */
     Optional<Leadership> leadership();
@@ -39,9 +36,7 @@ public interface Candidacy extends AutoCloseable {
      *     its {@link CompletionStage#toCompletableFuture future} to stop waiting
      * @throws IllegalArgumentException if the duration is out of bounds
      */
-    default CompletionStage<Void> decided(Duration maxVacancy) {
-        return CompletableFuture.completedFuture(null);
-    }
+    CompletionStage<Void> decided(Duration maxVacancy);
 
     /**
      * Gives up the leadership if this node leads, and does not stand as a candidate for a while. If there is no other

@@ -9,13 +9,6 @@ public enum Guarantee {
      */
     BEST_EFFORT,
     /**
-     * Was never supported, and is refused.
-     *
-     * @deprecated use {@link #EXCLUSIVE}
-     */
-    @Deprecated
-    MAJORITY,
-    /**
      * Never two holders at once: the candidate that the cluster has chosen also needs a lease from a
      * {@link LeaseArbiter}, such as the application's database. Without the arbiter there is no holder.
      * {@link Leadership#isHeld} is never true on two nodes at once, but a statement that was already sent still needs

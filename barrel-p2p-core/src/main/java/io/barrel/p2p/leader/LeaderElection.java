@@ -22,8 +22,8 @@ public interface LeaderElection {
      *
      * @param election a name, 1 to {@value #MAX_NAME} bytes without control characters
      * @throws IllegalArgumentException if the name is not valid, or the node already takes part with other options
-     * @throws io.barrel.p2p.error.InvalidConfigurationException if the {@linkplain Guarantee guarantee} is not
-     *     supported, or is {@link Guarantee#EXCLUSIVE} and the node has no {@link LeaseArbiter}
+     * @throws io.barrel.p2p.error.InvalidConfigurationException if the guarantee is
+     *     {@link Guarantee#EXCLUSIVE} and the node has no {@link LeaseArbiter}
      */
     Candidacy campaign(String election, CandidacyOptions options);
 
@@ -50,7 +50,5 @@ public interface LeaderElection {
      * @return completes when other nodes have been notified
      * @throws IllegalStateException if this node does not take part
      */
-    default CompletionStage<Void> resign(String election, Duration abstain) {
-        throw new UnsupportedOperationException("resign");
-    }
+    CompletionStage<Void> resign(String election, Duration abstain);
 }

@@ -69,16 +69,7 @@ public final class LeaseConfig implements PartConfig {
      */
     @InternalApi
     public void require(String property, Guarantee guarantee) {
-        if (guarantee == Guarantee.BEST_EFFORT) {
-            return;
-        }
-        if (guarantee != Guarantee.EXCLUSIVE) {
-            throw new InvalidConfigurationException(
-                    property,
-                    guarantee,
-                    "is not supported. Use EXCLUSIVE, which takes a lease in your database, or BEST_EFFORT");
-        }
-        if (arbiter == null) {
+        if (guarantee == Guarantee.EXCLUSIVE && arbiter == null) {
             throw new InvalidConfigurationException(
                     property,
                     guarantee,

@@ -4,9 +4,7 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.InternalApi;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -62,15 +60,9 @@ public interface ReplicatedMap<K, V> {
      * before is on disk. Only the first batch is ordered with the caller's next reads and writes, so wait for the stage
      * before using these keys again.
      *
-     * <p>The default implementation only calls {@code put} for each entry.
-     *
      * @throws IllegalArgumentException if {@code put} would throw it for any entry
      */
-    default CompletionStage<Void> putAll(Map<? extends K, ? extends V> entries) {
-        return CompletableFuture.allOf(entries.entrySet().stream()
-                .map(entry -> put(entry.getKey(), entry.getValue()).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new));
-    }
+    CompletionStage<Void> putAll(Map<? extends K, ? extends V> entries);
 
     /**
      * Sets the value of a key for some time. Then the key has no value, on each node by its own clock.
@@ -83,13 +75,7 @@ public interface ReplicatedMap<K, V> {
      * Sets a value that lasts only while this node runs. All nodes hide it when this node leaves or dies, and it does
      * not return when this node starts again. During a network partition, nodes on the other side do not see the value.
      */
-    default CompletionStage<Void> putEphemeral(K key, V value) {
-        return putWhileHere(key, value);
-    }
-
-    /** @deprecated call {@link #putEphemeral}, which by default delegates to this method */
-    @Deprecated
-    CompletionStage<Void> putWhileHere(K key, V value);
+    CompletionStage<Void> putEphemeral(K key, V value);
 
     /**
      * Removes the value of a key on all nodes, even if this node has not received it yet. Only a write with a later
@@ -121,24 +107,7 @@ public interface ReplicatedMap<K, V> {
      *
      * @throws IllegalArgumentException if the key cannot be serialized or is too large
      */
-    default Subscription listen(K key, MapListener<K, V> listener) {
-        return listen(new MapListener<>() {
-
-            @Override
-            public void changed(K changed, V value) {
-                if (Objects.deepEquals(key, changed)) {
-                    listener.changed(changed, value);
-                }
-            }
-
-            @Override
-            public void removed(K removed) {
-                if (Objects.deepEquals(key, removed)) {
-                    listener.removed(removed);
-                }
-            }
-        });
-    }
+    Subscription listen(K key, MapListener<K, V> listener);
 
     /**
      * Not API. As {@link #put}, for a key that has a value, whose lifetime the new one takes over.
@@ -146,7 +115,5 @@ public interface ReplicatedMap<K, V> {
      * @hidden
      */
     @InternalApi
-    default CompletionStage<Void> putKeepingExpiry(K key, V value) {
-        throw new UnsupportedOperationException("putKeepingExpiry");
-    }
+    CompletionStage<Void> putKeepingExpiry(K key, V value);
 }

@@ -44,15 +44,12 @@ public interface Messaging {
     CompletionStage<Void> send(NodeId to, String address, ByteBuffer payload);
 
     /**
-     * As {@link #send(NodeId, String, ByteBuffer)}, with a context for the handler. An implementation without support
-     * for contexts of such messages sends it without.
+     * As {@link #send(NodeId, String, ByteBuffer)}, with a context for the handler.
      *
      * @param context what the handler gets in addition to the payload, such as the trace; a few short pairs
      * @throws IllegalArgumentException also if the context is out of bounds
      */
-    default CompletionStage<Void> send(NodeId to, String address, ByteBuffer payload, Map<String, String> context) {
-        return send(to, address, payload);
-    }
+    CompletionStage<Void> send(NodeId to, String address, ByteBuffer payload, Map<String, String> context);
 
     /**
      * Sends a message and returns the reply asynchronously. If the future is cancelled

@@ -36,17 +36,4 @@ public record Member(
     public Member {
         metadata = Map.copyOf(metadata);
     }
-
-    /** A member whose version is not known. */
-    public Member(
-            NodeId node,
-            long incarnation,
-            MemberStatus status,
-            PeerAddress address,
-            Map<String, String> metadata,
-            Instant since,
-            @Nullable NodeId accuser,
-            @Nullable SuspicionReason reason) {
-        this(node, incarnation, status, address, metadata, since, accuser, reason, null);
-    }
 }

@@ -22,8 +22,6 @@ public final class JobOperationException extends RuntimeException {
         RUNNING("it is running at the moment"),
         /** No run is in progress. */
         NOT_RUNNING("it is not running at the moment"),
-        /** Never reported: every supported release carries out all operations. */
-        EARLIER_RELEASE("a node of an earlier release would ignore that; update or stop that node first"),
         /** A node has the job. */
         DECLARED("a node has the job; remove it from the code first, or pause it");
 

@@ -67,11 +67,6 @@ public final class JobStatus {
         return control.paused() ? Optional.of(Instant.ofEpochMilli(control.pauseChangedAt())) : Optional.empty();
     }
 
-    /** Always empty: only nodes of release 2 ignored a pause, and running beside them is not supported. */
-    public List<NodeId> pauseIgnoredBy() {
-        return List.of();
-    }
-
     /** Whether the job is {@linkplain Schedules#turnOff turned off} on all nodes. */
     public boolean isOff() {
         return state.control().off() && nodes.isEmpty();
@@ -80,13 +75,6 @@ public final class JobStatus {
     /** The node on which the job runs at the moment; empty if it is not running. */
     public Optional<NodeId> runningOn() {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
-    }
-
-    /** @deprecated use {@link #runningOn} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
-    public Optional<NodeId> runningAt() {
-        return runningOn();
     }
 
     /**

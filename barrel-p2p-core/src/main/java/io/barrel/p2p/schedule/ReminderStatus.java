@@ -77,13 +77,6 @@ public final class ReminderStatus {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
 
-    /** @deprecated use {@link #runningOn} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
-    public Optional<NodeId> runningAt() {
-        return runningOn();
-    }
-
     /** How many attempts the current occurrence has had, including one that is running; 0 if none has begun. */
     public int attempts() {
         return state.occurrence().attempt();

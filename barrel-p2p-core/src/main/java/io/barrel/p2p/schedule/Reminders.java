@@ -69,22 +69,14 @@ public interface Reminders {
      *     {@link #schedule}, and with {@link IllegalStateException} if this node does not know it and is not
      *     synchronized within 3 s
      */
-    default CompletionStage<Boolean> fireNow(String topic, String name) {
-        return comeNow(topic, name);
-    }
-
-    /** @deprecated call {@link #fireNow}, which by default delegates to this method */
-    @Deprecated
-    CompletionStage<Boolean> comeNow(String topic, String name);
+    CompletionStage<Boolean> fireNow(String topic, String name);
 
     /**
      * Interrupts the handler of a reminder, on whichever node it is running. The attempt counts as failed.
      *
      * @return completes and fails as {@link Schedules#interrupt}
      */
-    default CompletionStage<Void> interrupt(String topic, String name) {
-        throw new UnsupportedOperationException("interrupt");
-    }
+    CompletionStage<Void> interrupt(String topic, String name);
 
     /**
      * A reminder, as this node knows it; empty if there is none, and while this node is stopped. A thread sees its own
@@ -130,14 +122,10 @@ public interface Reminders {
      * @param timeout 1 s to 3,650 days
      * @throws IllegalArgumentException also if the timeout is out of bounds
      */
-    default Subscription handle(String topic, Duration timeout, Job handler) {
-        throw new UnsupportedOperationException("handle with a timeout");
-    }
+    Subscription handle(String topic, Duration timeout, Job handler);
 
     /** As {@link #handle(String, Job)}, with a timeout, a concurrency limit or a backoff. */
-    default Subscription handle(String topic, HandlerOptions options, Job handler) {
-        throw new UnsupportedOperationException("handle with options");
-    }
+    Subscription handle(String topic, HandlerOptions options, Job handler);
 
     /**
      * Lets this node read recurrences of another kind than {@link Recurrence#every}, for reminders that repeat.

@@ -47,9 +47,7 @@ public interface Schedules {
      * @return a handle that undoes this when closed
      * @throws IllegalArgumentException if the name is not valid, or {@value #MAX_JOBS} jobs are turned off
      */
-    default ScheduledJob turnOff(String name) {
-        throw new UnsupportedOperationException("turnOff");
-    }
+    ScheduledJob turnOff(String name);
 
     /**
      * Runs a job once, on one of its nodes, even if it is paused; its retries then wait for {@link #resume}. Its next
@@ -61,9 +59,7 @@ public interface Schedules {
      *     synchronized; with {@link io.barrel.p2p.store.StoreException} if it cannot be written to disk now, although
      *     it takes effect; with {@link IllegalStateException} if this node is not running
      */
-    default CompletionStage<Void> runNow(String name) {
-        throw new UnsupportedOperationException("runNow");
-    }
+    CompletionStage<Void> runNow(String name);
 
     /**
      * Interrupts the run of a job, on whichever node it is. The attempt counts as failed, so the next one follows
@@ -71,9 +67,7 @@ public interface Schedules {
      *
      * @return completes and fails as {@link #runNow}; refused if the job is not running
      */
-    default CompletionStage<Void> interrupt(String name) {
-        throw new UnsupportedOperationException("interrupt");
-    }
+    CompletionStage<Void> interrupt(String name);
 
     /**
      * Prevents all nodes from starting runs and retries of a job until {@link #resume}, also after restarts. A run in
@@ -81,9 +75,7 @@ public interface Schedules {
      *
      * @return completes and fails as {@link #runNow}
      */
-    default CompletionStage<Void> pause(String name) {
-        throw new UnsupportedOperationException("pause");
-    }
+    CompletionStage<Void> pause(String name);
 
     /**
      * Resumes a paused job with a pending attempt, if any, and its next tick from now on. The ticks in between are
@@ -91,9 +83,7 @@ public interface Schedules {
      *
      * @return completes and fails as {@link #runNow}
      */
-    default CompletionStage<Void> resume(String name) {
-        throw new UnsupportedOperationException("resume");
-    }
+    CompletionStage<Void> resume(String name);
 
     /**
      * Deletes a job that no node has. If a node declares it again, it is not paused, and goes on as after
@@ -101,7 +91,5 @@ public interface Schedules {
      *
      * @return completes and fails as {@link #runNow}; refused while a member has the job
      */
-    default CompletionStage<Void> delete(String name) {
-        throw new UnsupportedOperationException("delete");
-    }
+    CompletionStage<Void> delete(String name);
 }

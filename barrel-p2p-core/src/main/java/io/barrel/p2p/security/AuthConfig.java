@@ -81,34 +81,6 @@ public record AuthConfig(
         }
     }
 
-    /**
-     * A configuration without previous cookies.
-     *
-     * @throws InvalidConfigurationException naming the property, its value and the fix
-     */
-    public AuthConfig(
-            boolean enabled,
-            TrustMode trustMode,
-            Duration handshakeTimeout,
-            Duration timestampWindow,
-            List<String> cookieOnlyNodes,
-            int maxPins,
-            List<String> revokers,
-            Cookie cookie,
-            KeySuccession keySuccession) {
-        this(
-                enabled,
-                trustMode,
-                handshakeTimeout,
-                timestampWindow,
-                cookieOnlyNodes,
-                maxPins,
-                revokers,
-                cookie,
-                keySuccession,
-                List.of());
-    }
-
     /** The well-known default cookie must not be all that a peer has to prove. */
     private static void requireOtherProtection(boolean enabled, List<String> cookieOnlyNodes, String flaw) {
         if (!enabled) {

@@ -12,9 +12,7 @@ public interface KeyRotation {
      * advance with {@link TrustStore#pinNext}. It is kept in memory only: further calls return the same key until the
      * identity changes or the node stops.
      */
-    default PublicKey prepareIdentity() {
-        throw new UnsupportedOperationException("prepareIdentity");
-    }
+    PublicKey prepareIdentity();
 
     /**
      * Changes to the prepared Ed25519 identity, or else to a new one, from the next handshake on; existing links stay.

@@ -32,9 +32,7 @@ public interface TrustStore {
      * @throws IllegalStateException if the node has no pin
      * @throws java.io.UncheckedIOException if the key could not be written
      */
-    default Pin pinNext(NodeId node, PublicKey nextKey) {
-        throw new UnsupportedOperationException("pinNext");
-    }
+    Pin pinNext(NodeId node, PublicKey nextKey);
 
     /**
      * Removes a pin. Durable on return.

@@ -75,28 +75,20 @@ public interface ServiceRegistry {
 
     /**
      * As {@link #call(String, ByteBuffer, Map, Duration)}, for idempotent calls: the call is also retried on other
-     * instances if one that may have handled the call was lost or is suspected. An implementation without support for
-     * this makes a normal call.
+     * instances if one that may have handled the call was lost or is suspected.
      */
-    default CompletionStage<ByteBuffer> callRepeatable(
-            String service, ByteBuffer payload, Map<String, String> context, Duration timeout) {
-        return call(service, payload, context, timeout);
-    }
+    CompletionStage<ByteBuffer> callRepeatable(
+            String service, ByteBuffer payload, Map<String, String> context, Duration timeout);
 
     /** As {@link #callRepeatable(String, ByteBuffer, Map, Duration)}, with an instance that the caller chooses. */
-    default CompletionStage<ByteBuffer> callRepeatable(
-            String service, ByteBuffer payload, Map<String, String> context, Duration timeout, InstanceChoice choice) {
-        return call(service, payload, context, timeout, choice);
-    }
+    CompletionStage<ByteBuffer> callRepeatable(
+            String service, ByteBuffer payload, Map<String, String> context, Duration timeout, InstanceChoice choice);
 
     /** Sends a one-way message to the instance that {@link #whereis} returns; completes when it has arrived there. */
     CompletionStage<Void> cast(String service, ByteBuffer payload);
 
     /**
-     * As {@link #cast(String, ByteBuffer)}, with a context for the handler. An implementation without support for such
-     * contexts sends it without.
+     * As {@link #cast(String, ByteBuffer)}, with a context for the handler.
      */
-    default CompletionStage<Void> cast(String service, ByteBuffer payload, Map<String, String> context) {
-        return cast(service, payload);
-    }
+    CompletionStage<Void> cast(String service, ByteBuffer payload, Map<String, String> context);
 }

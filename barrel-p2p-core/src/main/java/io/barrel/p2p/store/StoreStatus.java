@@ -62,18 +62,6 @@ public final class StoreStatus {
     }
 
     /**
-     * Overwrites this status. Public by accident.
-     *
-     * @deprecated the node updates its status itself
-     * @hidden
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its replacement is not API
-    public void opened(StoreContent content, long entriesNow, long bytesNow) {
-        loaded(content.damaged(), entriesNow, bytesNow);
-    }
-
-    /**
      * The node has read its file.
      *
      * @hidden

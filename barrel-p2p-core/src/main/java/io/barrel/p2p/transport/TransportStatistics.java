@@ -31,31 +31,5 @@ public record TransportStatistics(
         long loopNanos) {
 
     /** All counts at 0. */
-    public static final TransportStatistics NONE = new TransportStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0);
-
-    /** Counts without those of packets and of time. */
-    public TransportStatistics(
-            long bytesSent,
-            long bytesReceived,
-            int links,
-            int pendingHandshakes,
-            int dials,
-            long framesIgnored,
-            long framesMalformed,
-            long handshakesShed,
-            long preambleDropped) {
-        this(
-                bytesSent,
-                bytesReceived,
-                links,
-                pendingHandshakes,
-                dials,
-                framesIgnored,
-                framesMalformed,
-                handshakesShed,
-                preambleDropped,
-                0,
-                0,
-                0);
-    }
+    public static final TransportStatistics NONE = new TransportStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

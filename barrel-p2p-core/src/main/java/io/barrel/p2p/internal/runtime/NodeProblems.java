@@ -16,7 +16,6 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,7 +108,7 @@ final class NodeProblems {
                 "This node has found no node to join. If others run, it works apart from them, with stale data"
                         + " and without their broadcasts. " + reasons + ".",
                 engine.isRefused() ? "Authentication fails: fix the cause named above." : checkNetwork(engine));
-        return Stream.of(problem.loggedBy("io.barrel.p2p.contacts.JoinReport", Map.of()));
+        return Stream.of(problem);
     }
 
     /** The registry reports that, with its own cause and fix. */

@@ -75,8 +75,6 @@ final class ScopeConflictReporter implements Capability {
                         + "), so the code of one of the two may never run.",
                 "Set barrel.p2p.scope=application in both, or give both the same custom scope if"
                         + " they are meant to share it.");
-        return problem.loggedBy(
-                NameConflicts.LOGGER,
-                Map.of("kind", kind, "conflictingName", conflict.name(), "otherApplication", other));
+        return problem.withKeys(Map.of("kind", kind, "conflictingName", conflict.name(), "otherApplication", other));
     }
 }

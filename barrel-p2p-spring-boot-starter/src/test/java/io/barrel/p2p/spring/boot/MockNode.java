@@ -264,7 +264,8 @@ public final class MockNode {
                 Map.of(),
                 START.plusSeconds(2),
                 ACTIVE,
-                SuspicionReason.PROBE_FAILED);
+                SuspicionReason.PROBE_FAILED,
+                null);
         Suspicion confirmed = new Suspicion(
                 PASSIVE,
                 8,
@@ -284,7 +285,7 @@ public final class MockNode {
 
     /** Delivers to all subscribers. */
     public void broadcast(String topic, byte[] payload) {
-        Broadcast broadcast = new Broadcast(topic, ACTIVE, ByteBuffer.wrap(payload));
+        Broadcast broadcast = new Broadcast(topic, ACTIVE, ByteBuffer.wrap(payload), Map.of());
         subscribers.stream()
                 .filter(subscribed -> subscribed.topic().equals(topic))
                 .forEach(subscribed -> subscribed.listener().onBroadcast(broadcast));
@@ -356,7 +357,8 @@ public final class MockNode {
                         Path.of("/data"),
                         attempts,
                         catchingUp,
-                        departedPeers))
+                        departedPeers,
+                        null))
                 : Optional.empty();
     }
 

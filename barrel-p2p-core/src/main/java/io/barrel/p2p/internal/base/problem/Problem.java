@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param fix what to do, in sentences; cut likewise
  * @param failure logged with its stack trace
  * @param quiet whether it is logged at info level; quiet advice is not logged
- * @param logger the name of its logger
  * @param keys further keys of its log lines
  */
 public record Problem(
@@ -27,7 +26,6 @@ public record Problem(
         String fix,
         @Nullable Throwable failure,
         boolean quiet,
-        String logger,
         Map<String, Object> keys) {
 
     /** How long a state that every start or hand-over passes through may last before it is a problem. */
@@ -75,22 +73,22 @@ public record Problem(
 
     /** This problem, with a stack trace for the log. */
     public Problem causedBy(@Nullable Throwable thrown) {
-        return new Problem(code, severity, subject, cause, fix, thrown, quiet, logger, keys);
+        return new Problem(code, severity, subject, cause, fix, thrown, quiet, keys);
     }
 
     /** This problem, logged at info level, because each event behind it has a warning of its own. */
     public Problem alreadyLogged() {
-        return new Problem(code, severity, subject, cause, fix, failure, true, logger, keys);
+        return new Problem(code, severity, subject, cause, fix, failure, true, keys);
     }
 
     /** This problem as advice that is not logged, because it does no harm yet. */
     public Problem dormant() {
-        return new Problem(code, Severity.ADVICE, subject, cause, fix, failure, true, logger, keys);
+        return new Problem(code, Severity.ADVICE, subject, cause, fix, failure, true, keys);
     }
 
-    /** This problem, with the logger and the keys that its warning has in earlier releases. */
-    public Problem loggedBy(String name, Map<String, Object> values) {
-        return new Problem(code, severity, subject, cause, fix, failure, quiet, name, values);
+    /** This problem, with further keys in its log lines. */
+    public Problem withKeys(Map<String, Object> values) {
+        return new Problem(code, severity, subject, cause, fix, failure, quiet, values);
     }
 
     Key key() {

@@ -99,18 +99,16 @@ public enum ProblemCode {
 
     /** A problem of this kind because of which work is not done, or data is at risk. */
     public Problem error(@Nullable String subject, String cause, String fix) {
-        return new Problem(this, Problem.Severity.ERROR, subject, cause, fix, null, false, ProblemLog.LOGGER, Map.of());
+        return new Problem(this, Problem.Severity.ERROR, subject, cause, fix, null, false, Map.of());
     }
 
     /** A problem of this kind that may pass by itself, or be intended. */
     public Problem warning(@Nullable String subject, String cause, String fix) {
-        return new Problem(
-                this, Problem.Severity.WARNING, subject, cause, fix, null, false, ProblemLog.LOGGER, Map.of());
+        return new Problem(this, Problem.Severity.WARNING, subject, cause, fix, null, false, Map.of());
     }
 
     /** Advice of this kind: something that puts no data at risk, and that a healthy application may do on purpose. */
     public Problem advice(@Nullable String subject, String cause, String fix) {
-        return new Problem(
-                this, Problem.Severity.ADVICE, subject, cause, fix, null, false, ProblemLog.LOGGER, Map.of());
+        return new Problem(this, Problem.Severity.ADVICE, subject, cause, fix, null, false, Map.of());
     }
 }

@@ -19,7 +19,7 @@ final class ProblemLog {
     static final int LINES_PER_MINUTE = 10;
 
     private static final long MINUTE_MILLIS = 60_000;
-    static final String LOGGER = "io.barrel.p2p.Problems";
+    private static final String LOGGER = "io.barrel.p2p.Problems";
 
     private record Window(long start, int lines) {}
 
@@ -74,7 +74,7 @@ final class ProblemLog {
     private LoggingEventBuilder line(Level level, Problem problem, String text) {
         String name = problem.code().id();
         LoggingEventBuilder line =
-                LoggerFactory.getLogger(problem.logger()).atLevel(level).addKeyValue("code", name);
+                LoggerFactory.getLogger(LOGGER).atLevel(level).addKeyValue("code", name);
         for (Map.Entry<String, Object> key : problem.keys().entrySet()) {
             line = line.addKeyValue(key.getKey(), key.getValue());
         }

@@ -224,7 +224,7 @@ public final class RemindersClient implements Reminders, Capability {
 
     @Override
     @SuppressWarnings("deprecation") // also implements fireNow
-    public CompletionStage<Boolean> comeNow(String topic, String name) {
+    public CompletionStage<Boolean> fireNow(String topic, String name) {
         ReminderNames.check(topic, name);
         String what = "fire the reminder " + name;
         ReminderCommand fireNow = new ReminderCommand.FireNow(topic, name);

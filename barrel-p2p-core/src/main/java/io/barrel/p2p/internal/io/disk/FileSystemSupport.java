@@ -88,6 +88,6 @@ public record FileSystemSupport(boolean keepsModes, boolean forcesDirectories) {
         }
         return Optional.of(ProblemCode.GUARANTEE_WEAKENED
                 .warning("file-system", cause.toString(), "Move the directory to a local disk or a block volume.")
-                .loggedBy("io.barrel.p2p.disk.DiskLimits", Map.of("directory", directory)));
+                .withKeys(Map.of("directory", directory)));
     }
 }

@@ -81,7 +81,7 @@ public final class AdmissionController {
         Problem problem = thrown == null
                 ? ProblemCode.AUTHENTICATION_FAILING.warning("policy_slow", cause, fix)
                 : ProblemCode.AUTHENTICATION_FAILING.error("policy_failed", cause, "Repair the policy; see the log.");
-        problems.record(problem.causedBy(thrown).loggedBy(log.getName(), Map.of("peer", candidate.node())));
+        problems.record(problem.causedBy(thrown).withKeys(Map.of("peer", candidate.node())));
     }
 
     /** The evaluation for one peer, which completes exactly once, whatever the policies do. */

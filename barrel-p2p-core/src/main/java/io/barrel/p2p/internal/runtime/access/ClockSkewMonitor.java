@@ -19,7 +19,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -31,8 +30,6 @@ public final class ClockSkewMonitor {
     private static final int MAX_NAMES = 3;
 
     private static final String PEERS = "peers";
-    private static final String LOGGER = "io.barrel.p2p.access.Clocks";
-
     private final Problems problems;
     private final Clock clock;
     private final HybridClock hybridClock;
@@ -132,18 +129,14 @@ public final class ClockSkewMonitor {
     }
 
     private static Optional<Problem> own(String cause) {
-        return Optional.of(ProblemCode.WRONG_CLOCK
-                .error(null, cause, "Run NTP on all hosts. No restart is needed.")
-                .loggedBy(LOGGER, Map.of()));
+        return Optional.of(ProblemCode.WRONG_CLOCK.error(null, cause, "Run NTP on all hosts. No restart is needed."));
     }
 
     private void raiseOfPeers(String evidence, String where) {
-        problems.raise(ProblemCode.WRONG_CLOCK
-                .warning(
-                        PEERS,
-                        "The clock of " + differences(report) + ", " + evidence + ". These nodes refuse each other.",
-                        "Run NTP " + where + ".")
-                .loggedBy(LOGGER, Map.of()));
+        problems.raise(ProblemCode.WRONG_CLOCK.warning(
+                PEERS,
+                "The clock of " + differences(report) + ", " + evidence + ". These nodes refuse each other.",
+                "Run NTP " + where + "."));
     }
 
     private static String differences(ClockSkewReport update) {

@@ -139,6 +139,6 @@ public final class RefusalReporter {
                 word,
                 count -> ProblemCode.UPDATES_REFUSED
                         .warning(word, what + " (" + Problem.count(count, "refusal") + ").", fix)
-                        .loggedBy(log.getName(), keys));
+                        .withKeys(keys));
     }
 }

@@ -52,14 +52,12 @@ final class SharedStoreProblems {
     }
 
     void onOverflow(String stateName) {
-        problems.raise(ProblemCode.GUARANTEE_WEAKENED
-                .warning(
-                        "database:" + stateName,
-                        "Too many changes of " + DurableStates.noun(stateName)
-                                + " wait for the database. Further ones take"
-                                + " effect in the cluster, and are written by the next reconciliation.",
-                        "Check the database, or write less at once.")
-                .loggedBy("io.barrel.p2p.store.SharedStore", Map.of()));
+        problems.raise(ProblemCode.GUARANTEE_WEAKENED.warning(
+                "database:" + stateName,
+                "Too many changes of " + DurableStates.noun(stateName)
+                        + " wait for the database. Further ones take"
+                        + " effect in the cluster, and are written by the next reconciliation.",
+                "Check the database, or write less at once."));
     }
 
     void onCaughtUp(String stateName) {

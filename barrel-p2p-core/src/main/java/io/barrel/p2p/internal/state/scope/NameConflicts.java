@@ -21,9 +21,7 @@ public final class NameConflicts {
     /** Further conflicts are not kept: the fix is the same for all. */
     static final int MAX_CONFLICTS = 100;
 
-    public static final String LOGGER = "io.barrel.p2p.scope.NameConflicts";
-
-    private static final Logger log = LoggerFactory.getLogger(LOGGER);
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.scope.NameConflicts");
 
     private final Set<NameConflict> known = new TreeSet<>(Comparator.comparing(NameConflict::kind)
             .thenComparing(NameConflict::name)

@@ -71,7 +71,8 @@ class EvictionsClientTests {
     private void evictAfterLeave(MessagingFailure failure) {
         PeerAddress address = new PeerAddress("127.0.0.1", 1);
         List<Member> members = IntStream.range(0, 5)
-                .mapToObj(n -> new Member(name(n), n, MemberStatus.ALIVE, address, Map.of(), Instant.EPOCH, null, null))
+                .mapToObj(n ->
+                        new Member(name(n), n, MemberStatus.ALIVE, address, Map.of(), Instant.EPOCH, null, null, null))
                 .toList();
         ServicePort node = stub(ServicePort.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "name" -> name(4);

@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /** For tests of {@link Subscribers}, whose tasks run when the test says so. */
@@ -45,6 +46,6 @@ abstract class SubscribersFixture {
     }
 
     static Broadcast broadcast(String topic, String payload) {
-        return new Broadcast(topic, PlumtreeFixture.SELF, PlumtreeFixture.bytes(payload));
+        return new Broadcast(topic, PlumtreeFixture.SELF, PlumtreeFixture.bytes(payload), Map.of());
     }
 }

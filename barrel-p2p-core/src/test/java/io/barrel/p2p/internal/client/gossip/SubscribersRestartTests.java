@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,8 @@ class SubscribersRestartTests {
 
     private void deliver(long id, String payload) {
         subscribers.deliver(
-                PlumtreeFixture.id(id), new Broadcast("t", PlumtreeFixture.SELF, PlumtreeFixture.bytes(payload)));
+                PlumtreeFixture.id(id),
+                new Broadcast("t", PlumtreeFixture.SELF, PlumtreeFixture.bytes(payload), Map.of()));
     }
 
     private void subscribe() {

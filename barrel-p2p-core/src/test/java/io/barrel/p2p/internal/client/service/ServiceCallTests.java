@@ -65,6 +65,11 @@ class ServiceCallTests {
         }
 
         @Override
+        public CompletionStage<Void> send(NodeId to, String address, ByteBuffer payload, Map<String, String> context) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Subscription handle(String address, MessageHandler handler) {
             throw new UnsupportedOperationException();
         }

@@ -83,7 +83,7 @@ class AdmissionControllerTests {
 
     @Test
     void policyThatThrowsRefuses() {
-        try (LogCapture logged = new LogCapture("io.barrel.p2p.access.Admissions")) {
+        try (LogCapture logged = new LogCapture("io.barrel.p2p.Problems")) {
             evaluate(candidate -> {
                 throw new IllegalStateException("no database");
             });
@@ -104,7 +104,7 @@ class AdmissionControllerTests {
     @Test
     void policyThatThrowsBecauseTheNodeStopsIsNoError() {
         CountDownLatch called = new CountDownLatch(1);
-        try (LogCapture logged = new LogCapture("io.barrel.p2p.access.Admissions")) {
+        try (LogCapture logged = new LogCapture("io.barrel.p2p.Problems")) {
             evaluate(candidate -> {
                 called.countDown();
                 try {

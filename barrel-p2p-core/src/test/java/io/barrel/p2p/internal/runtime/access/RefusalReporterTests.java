@@ -23,7 +23,7 @@ class RefusalReporterTests {
     private static final NodeId FAR = NodeId.of("far@h");
 
     @AutoClose
-    private final LogCapture log = new LogCapture("io.barrel.p2p.access.Refusals");
+    private final LogCapture log = new LogCapture("io.barrel.p2p.Problems");
 
     private final List<Frame> sent = new ArrayList<>();
     private final RefusalReporter refusals = new RefusalReporter(

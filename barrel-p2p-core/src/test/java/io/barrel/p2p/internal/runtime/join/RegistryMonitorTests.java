@@ -280,8 +280,8 @@ class RegistryMonitorTests {
         @Override
         public Optional<Member> member(NodeId node) {
             return Optional.ofNullable(status)
-                    .map(memberStatus ->
-                            new Member(node, INCARNATION, memberStatus, ADDRESS, Map.of(), Instant.EPOCH, null, null));
+                    .map(memberStatus -> new Member(
+                            node, INCARNATION, memberStatus, ADDRESS, Map.of(), Instant.EPOCH, null, null, null));
         }
 
         @Override

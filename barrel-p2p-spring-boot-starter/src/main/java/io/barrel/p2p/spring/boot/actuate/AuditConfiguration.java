@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -12,13 +11,11 @@ import org.springframework.context.annotation.Configuration;
 public final class AuditConfiguration {
 
     @Bean
-    @MovedFrom("revocation.P2pRevocationAutoConfiguration")
     RevocationAudit p2pRevocationAudit(OperationAudit audit) {
         return new RevocationAudit(audit);
     }
 
     @Bean
-    @MovedFrom("security.P2pSecurityAutoConfiguration")
     AuthenticationAudit p2pAuthenticationAudit(OperationAudit audit) {
         return new AuthenticationAudit(audit);
     }

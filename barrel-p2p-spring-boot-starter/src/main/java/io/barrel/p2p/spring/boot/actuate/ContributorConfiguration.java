@@ -7,7 +7,6 @@ import io.barrel.p2p.spring.boot.internal.endpoint.ConsoleAddresses;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.stream.Streams;
 import java.util.function.Supplier;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -25,13 +24,11 @@ import org.springframework.core.env.Environment;
 public final class ContributorConfiguration {
 
     @Bean
-    @MovedFrom("backup.P2pBackupAutoConfiguration")
     Uploads p2pUploads() {
         return new Uploads();
     }
 
     @Bean
-    @MovedFrom("backup.P2pBackupAutoConfiguration")
     @Order(69)
     BackupContributor p2pBackupContributor(BarrelP2p node, Backups backups, Uploads uploads, OperationAudit audit) {
         return new BackupContributor(node, backups, uploads, audit);
@@ -39,7 +36,6 @@ public final class ContributorConfiguration {
 
     /** Never lazy, so that events before the first request are recorded, too. */
     @Bean
-    @MovedFrom("event.P2pEventAutoConfiguration")
     @Lazy(false)
     @ConditionalOnMissingBean
     EventHistory p2pEventHistory(BarrelP2p node) {
@@ -47,7 +43,6 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("gossip.P2pGossipAutoConfiguration")
     @RegisterReflectionForBinding(GossipDescriptor.class)
     EndpointContributor p2pGossipContributor(BarrelP2p node) {
         return endpoint -> endpoint.section(
@@ -55,14 +50,12 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("membership.P2pMembershipAutoConfiguration")
     @Order(20)
     MembershipContributor p2pMembershipContributor(BarrelP2p node) {
         return new MembershipContributor(node);
     }
 
     @Bean
-    @MovedFrom("replica.P2pReplicaAutoConfiguration")
     @Order(65)
     @RegisterReflectionForBinding(SyncDescriptor.class)
     EndpointContributor p2pSyncContributor(BarrelP2p node) {
@@ -75,14 +68,12 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("revocation.P2pRevocationAutoConfiguration")
     @Order(40)
     RevocationContributor p2pRevocationContributor(BarrelP2p node, OperationAudit audit) {
         return new RevocationContributor(node, audit);
     }
 
     @Bean
-    @MovedFrom("roster.P2pRosterAutoConfiguration")
     @Order(50)
     @RegisterReflectionForBinding({MemberCounts.class, MembersDescriptor.class})
     EndpointContributor p2pRosterContributor(BarrelP2p node, Environment environment) {
@@ -94,7 +85,6 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("scope.P2pScopeAutoConfiguration")
     @Order(61)
     @RegisterReflectionForBinding(ScopeDescriptor.class)
     EndpointContributor p2pScopeContributor(BarrelP2p node) {
@@ -105,28 +95,24 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("security.P2pSecurityAutoConfiguration")
     @Order(10)
     RotationContributor p2pRotationContributor(BarrelP2p node, OperationAudit audit) {
         return new RotationContributor(node, audit);
     }
 
     @Bean
-    @MovedFrom("security.P2pSecurityAutoConfiguration")
     @Order(30)
     TrustContributor p2pTrustContributor(BarrelP2p node, OperationAudit audit) {
         return new TrustContributor(node, audit);
     }
 
     @Bean
-    @MovedFrom("service.P2pServiceSectionAutoConfiguration")
     @Order(60)
     ServiceContributor p2pServiceContributor(BarrelP2p node) {
         return new ServiceContributor(node);
     }
 
     @Bean
-    @MovedFrom("stream.P2pStreamAutoConfiguration")
     @Order(72)
     @RegisterReflectionForBinding(StreamsDescriptor.class)
     EndpointContributor p2pStreamContributor(Streams streams) {
@@ -134,7 +120,6 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("transport.P2pTransportAutoConfiguration")
     @Order(70)
     @RegisterReflectionForBinding(ConnectionsDescriptor.class)
     EndpointContributor p2pConnectionContributor(BarrelP2p node) {
@@ -145,7 +130,6 @@ public final class ContributorConfiguration {
     }
 
     @Bean
-    @MovedFrom("transport.P2pTransportAutoConfiguration")
     @Order(71)
     PathContributor p2pPathContributor(Paths paths) {
         return new PathContributor(paths);

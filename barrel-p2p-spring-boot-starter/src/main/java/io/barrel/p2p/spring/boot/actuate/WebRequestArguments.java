@@ -56,14 +56,6 @@ final class WebRequestArguments {
     Map<String, ?> parameters() {
         Map<String, @Nullable Object> parameters = new HashMap<>(arguments);
         parameters.keySet().removeAll(NO_OPTIONS);
-        // The consoles of releases 4 and 5 add two empty names to each request.
-        if (target() != null && parameters.get(EndpointOperations.NAME) instanceof List<?> names) {
-            List<?> given = names.stream().filter(name -> !"".equals(name)).toList();
-            parameters.remove(EndpointOperations.NAME);
-            if (!given.isEmpty()) {
-                parameters.put(EndpointOperations.NAME, given.size() == 1 ? given.get(0) : given);
-            }
-        }
         return parameters;
     }
 

@@ -23,22 +23,18 @@ final class CoreVersionCheck implements ApplicationContextInitializer<Configurab
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        try {
-            check(Version.current());
-        } catch (NoClassDefFoundError e) {
-            // Releases 1 and 2 have Version elsewhere, and no fitting kind of NodeStartException.
-            throw new IllegalStateException(mismatch("of release 1 or 2") + " " + REMEDY, e);
-        }
+        check(Version.current());
     }
 
     static void check(String core) {
         if (!starterVersion().equals(core)) {
-            throw new NodeStartException(NodeStartException.Kind.INCOMPATIBLE_LIBRARY, mismatch(core), REMEDY, null);
+            throw new NodeStartException(
+                    NodeStartException.Kind.INCOMPATIBLE_LIBRARY,
+                    "barrel-p2p-spring-boot-starter " + starterVersion() + " cannot run with barrel-p2p-core " + core
+                            + ".",
+                    REMEDY,
+                    null);
         }
-    }
-
-    private static String mismatch(String core) {
-        return "barrel-p2p-spring-boot-starter " + starterVersion() + " cannot run with barrel-p2p-core " + core + ".";
     }
 
     private static String starterVersion() {

@@ -13,7 +13,6 @@ import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -56,14 +55,12 @@ final class JdbcExactlyOnceConfiguration {
     RunPruner p2pRunPruner(RunRecords records, BarrelP2p node, BarrelP2pConfig config, JdbcProperties properties) {
         if (properties.exactlyOnce().retention().compareTo(config.replica().tombstoneRetention()) < 0) {
             node.problems()
-                    .raise(ProblemCode.GUARANTEE_WEAKENED
-                            .warning(
-                                    "exactlyOnce",
-                                    "barrel.p2p.jdbc.exactly-once.retention is shorter than"
-                                            + " barrel.p2p.replica.tombstone-retention, so a node that was away for longer may"
-                                            + " run an occurrence again.",
-                                    "Raise the first, or lower the second.")
-                            .loggedBy("io.barrel.p2p.spring.boot.jdbc.RunRecords", Map.of()));
+                    .raise(ProblemCode.GUARANTEE_WEAKENED.warning(
+                            "exactlyOnce",
+                            "barrel.p2p.jdbc.exactly-once.retention is shorter than"
+                                    + " barrel.p2p.replica.tombstone-retention, so a node that was away for longer may"
+                                    + " run an occurrence again.",
+                            "Raise the first, or lower the second."));
         }
         return new RunPruner(records, node.problems());
     }

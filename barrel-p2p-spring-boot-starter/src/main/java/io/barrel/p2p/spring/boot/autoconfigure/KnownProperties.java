@@ -81,10 +81,9 @@ final class KnownProperties {
     /** The auto-configurations of the starter, their nested classes, and the configurations that they import. */
     static List<Class<?>> configurations() {
         ClassLoader loader = KnownProperties.class.getClassLoader();
-        Stream<Class<?>> listed = ImportCandidates.load(AutoConfiguration.class, loader).getCandidates().stream()
+        return ImportCandidates.load(AutoConfiguration.class, loader).getCandidates().stream()
                 .filter(name -> name.startsWith(OURS))
-                .map(name -> ClassUtils.resolveClassName(name, loader));
-        return Stream.concat(listed, Stream.of(CapabilitiesConfiguration.class))
+                .map(name -> ClassUtils.resolveClassName(name, loader))
                 .flatMap(KnownProperties::withNestedAndImported)
                 .toList();
     }

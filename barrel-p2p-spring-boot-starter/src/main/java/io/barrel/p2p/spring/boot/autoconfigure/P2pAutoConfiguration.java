@@ -112,7 +112,6 @@ public final class P2pAutoConfiguration {
         builder.admission(policies.orderedStream().toList());
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         BarrelP2pConfig config = builder.build();
-        PathProperty.warnOfClassPath(config.dataDir());
         return config;
     }
 

@@ -30,8 +30,7 @@ public final class P2pServiceWithoutJsonAutoConfiguration {
                         "P2pService",
                         "No service is offered by " + names + ": there is no JsonMapper bean.",
                         "Add spring-boot-starter-jackson: services use Jackson 3, also beside Jackson 2.");
-                String logger = P2pServiceWithoutJsonAutoConfiguration.class.getName();
-                IgnoredConfiguration.report(beans, problem.loggedBy(logger, Map.of("beanNames", names)));
+                IgnoredConfiguration.report(beans, problem.withKeys(Map.of("beanNames", names)));
             }
         };
     }

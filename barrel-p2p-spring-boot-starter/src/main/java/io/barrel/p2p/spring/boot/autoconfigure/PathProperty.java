@@ -2,12 +2,9 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.io.FileNotFoundException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.ResourceUtils;
 
 /**
@@ -15,8 +12,6 @@ import org.springframework.util.ResourceUtils;
  * class path first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
  */
 final class PathProperty {
-
-    private static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.autoconfigure.WrittenPath");
 
     private PathProperty() {}
 
@@ -40,28 +35,5 @@ final class PathProperty {
     /** As {@link #of}; null for a property that is not set. */
     public static @Nullable Path ofNullable(String property, @Nullable String text) {
         return text == null ? null : of(property, text);
-    }
-
-    /** Warns if the data directory is missing and a node's data is on the class path, where release 1 could put it. */
-    static void warnOfClassPath(Path dataDir) {
-        if (dataDir.isAbsolute() || Files.exists(dataDir)) {
-            return;
-        }
-        Path former;
-        try {
-            former = ResourceUtils.getFile(ResourceUtils.CLASSPATH_URL_PREFIX + dataDir)
-                    .toPath();
-        } catch (FileNotFoundException e) {
-            return; // Nothing to warn of.
-        }
-        if (Files.exists(former.resolve("node.state"))) {
-            logger.atWarn()
-                    .addKeyValue("directory", former)
-                    .log(
-                            "The class path has the keys of a node, in {}, and a build would package them: move the"
-                                    + " directory to {} to keep using them",
-                            former,
-                            dataDir.toAbsolutePath());
-        }
     }
 }

@@ -220,9 +220,8 @@ final class UnknownProperties
         Problem ignored(String cause, String fix) {
             // An origin may repeat the key.
             Origin origin = shown().equals(name) ? OriginLookup.getOrigin(source, name) : null;
-            return ProblemCode.CONFIGURATION_IGNORED
-                    .warning(shown(), shown() + " " + cause + (origin == null ? "." : " (" + origin + ")."), fix)
-                    .loggedBy(UnknownProperties.class.getName(), Map.of());
+            return ProblemCode.CONFIGURATION_IGNORED.warning(
+                    shown(), shown() + " " + cause + (origin == null ? "." : " (" + origin + ")."), fix);
         }
     }
 }

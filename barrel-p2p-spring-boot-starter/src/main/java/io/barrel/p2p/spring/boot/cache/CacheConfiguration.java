@@ -5,7 +5,6 @@ import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.local.LocalState;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,7 +32,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The evictions of caches, whichever cache manager the application has. */
 @Configuration(proxyBeanMethods = false)
-@MovedFrom("cache.P2pCacheAutoConfiguration")
 @EnableConfigurationProperties(CacheOptions.class)
 @ImportRuntimeHints(LocalState.Hints.class)
 public final class CacheConfiguration {

@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
@@ -78,7 +77,7 @@ final class TransactionStartListener
                     "Caches do not see the reactive transactions of " + managers
                             + ": a node may load a stale value between an eviction and its commit.",
                     "Evict after the transaction has completed, then acknowledge this problem.");
-            beans.getBean(BarrelP2p.class).problems().raise(problem.loggedBy(P2pCaches.class.getName(), Map.of()));
+            beans.getBean(BarrelP2p.class).problems().raise(problem);
         }
     }
 }

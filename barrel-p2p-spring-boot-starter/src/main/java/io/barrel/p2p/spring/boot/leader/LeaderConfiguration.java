@@ -5,7 +5,6 @@ import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.shard.Sharding;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -15,7 +14,6 @@ import org.springframework.core.annotation.Order;
 
 /** Elections and shards: their beans, and their sections of the endpoint. */
 @Configuration(proxyBeanMethods = false)
-@MovedFrom("leader.P2pLeaderAutoConfiguration")
 @EnableConfigurationProperties(ClaimProperties.class)
 public final class LeaderConfiguration {
 

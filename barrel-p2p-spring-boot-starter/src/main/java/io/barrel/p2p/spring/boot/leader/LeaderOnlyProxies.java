@@ -96,14 +96,12 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
             AnnotatedMethod annotated = new AnnotatedMethod(beans, bean, type, method, LeaderOnly.class);
             LeaderOnlyMethod.of(annotated, annotation);
             if (isInitMethod(type, method)) {
-                problems.add(ProblemCode.CONFIGURATION_IGNORED
-                        .warning(
-                                bean + "." + method.getName(),
-                                "The @LeaderOnly method " + annotated.name()
-                                        + " runs on every node: Spring calls an init"
-                                        + " method such as @PostConstruct without the proxy, and before the node starts.",
-                                "Use @EventListener(ApplicationReadyEvent.class) instead.")
-                        .loggedBy(LeaderOnlyProxies.class.getName(), Map.of()));
+                problems.add(ProblemCode.CONFIGURATION_IGNORED.warning(
+                        bean + "." + method.getName(),
+                        "The @LeaderOnly method " + annotated.name()
+                                + " runs on every node: Spring calls an init"
+                                + " method such as @PostConstruct without the proxy, and before the node starts.",
+                        "Use @EventListener(ApplicationReadyEvent.class) instead."));
             }
         });
     }

@@ -47,12 +47,8 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
         });
     }
 
-    /** A guarantee that is not supported wins, so that it is refused. */
     private static Candidate stricter(Candidate one, Candidate other) {
-        return other.guarantee() == Guarantee.BEST_EFFORT
-                        || (other.guarantee() == Guarantee.EXCLUSIVE && one.guarantee() != Guarantee.BEST_EFFORT)
-                ? one
-                : other;
+        return one.guarantee() == Guarantee.EXCLUSIVE || other.guarantee() == Guarantee.BEST_EFFORT ? one : other;
     }
 
     @Override

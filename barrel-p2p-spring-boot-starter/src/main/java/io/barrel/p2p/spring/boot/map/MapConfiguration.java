@@ -8,7 +8,6 @@ import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.spring.boot.internal.support.NamedOptions;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.map.MapProperties.Declared;
@@ -30,7 +29,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Replicated maps, and their section of the endpoint. */
 @Configuration(proxyBeanMethods = false)
-@MovedFrom("map.P2pMapAutoConfiguration")
 @EnableConfigurationProperties(MapProperties.class)
 public final class MapConfiguration {
 

@@ -27,7 +27,6 @@ final class JobOperations {
             case DECLARED -> P2pOperationException.conflict("job_declared", reason);
             case RUNNING -> P2pOperationException.conflict("run_under_way", reason);
             case NOT_RUNNING -> P2pOperationException.conflict("no_run_under_way", reason);
-            case EARLIER_RELEASE -> P2pOperationException.conflict("earlier_release", reason);
         };
     }
 }

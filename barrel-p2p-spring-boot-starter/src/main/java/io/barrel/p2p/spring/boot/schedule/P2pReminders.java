@@ -170,12 +170,6 @@ public final class P2pReminders {
         return reminders.fireNow(topic, name);
     }
 
-    /** @deprecated use {@link #fireNow} */
-    @Deprecated
-    public CompletionStage<Boolean> comeNow(String topic, String name) {
-        return reminders.comeNow(topic, name);
-    }
-
     /**
      * As {@link Reminders#find}. A reminder that has fired for the last time is still found for ten minutes, but has no
      * {@link ReminderStatus#next}.
@@ -207,12 +201,5 @@ public final class P2pReminders {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         throw new IllegalArgumentException("the payload of the reminder is null");
-    }
-
-    /** @deprecated use {@link #payload} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // @InlineMe would be a dependency
-    public <T> T about(ReminderStatus reminder, Class<T> type) {
-        return payload(reminder, type);
     }
 }

@@ -5,7 +5,6 @@ import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +19,6 @@ import org.springframework.core.annotation.Order;
 
 /** Reminders, {@link ReminderListener} methods, and their section of the endpoint. */
 @Configuration(proxyBeanMethods = false)
-@MovedFrom("schedule.P2pReminderAutoConfiguration")
 public final class ReminderConfiguration {
 
     @Bean(destroyMethod = "")

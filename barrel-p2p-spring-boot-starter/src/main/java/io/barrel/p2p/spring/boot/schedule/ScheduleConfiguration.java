@@ -5,7 +5,6 @@ import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ScheduledWork;
-import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -19,7 +18,6 @@ import org.springframework.core.env.Environment;
 
 /** Jobs, {@link P2pScheduled} methods, and their section of the endpoint. */
 @Configuration(proxyBeanMethods = false)
-@MovedFrom("schedule.P2pScheduleAutoConfiguration")
 public final class ScheduleConfiguration {
 
     @Bean(destroyMethod = "")

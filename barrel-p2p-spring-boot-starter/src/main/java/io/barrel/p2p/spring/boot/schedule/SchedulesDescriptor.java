@@ -39,7 +39,6 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total, int matching) i
      * @param overrunning whether a run takes too long
      * @param off whether it is turned off on all nodes
      * @param pausedSince when an operator paused it; null if it is not paused
-     * @param pauseIgnoredBy always null, as {@link JobStatus#pauseIgnoredBy} is empty
      * @param lastRun the last run that ended; null if none is known
      * @param lastFailure the last run that failed; null if none is known
      * @param lastRuns the last runs that ended, the latest first; null in the list of all jobs, which would be long
@@ -55,7 +54,6 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total, int matching) i
             boolean overrunning,
             boolean off,
             @Nullable Instant pausedSince,
-            @Nullable List<String> pauseIgnoredBy,
             @Nullable Run lastRun,
             @Nullable Run lastFailure,
             @Nullable List<Run> lastRuns)
@@ -83,7 +81,6 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total, int matching) i
                     job.isOverrunning(),
                     job.isOff(),
                     job.pausedSince().orElse(null),
-                    null,
                     job.lastRun().map(Run::of).orElse(null),
                     job.lastFailure().map(Run::of).orElse(null),
                     lastRuns);

@@ -154,7 +154,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                                     "No node has decided on lock " + name
                                             + " in time, so it is not acquired or extended.",
                                     "Look for election_without_leader and not_synchronized on all nodes, and check that UDP passes.")
-                            .loggedBy(logger.getName(), Map.of("lockName", name)));
+                            .withKeys(Map.of("lockName", name)));
         }
         return result == Result.DONE ? Optional.of(new HeldLock(this, lease, configuration)) : Optional.empty();
     }
@@ -177,7 +177,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                                     "Lock " + name
                                             + " was lost while its task ran, and another node may have run it too.",
                                     "Unless an operator has freed it, look for a network partition or a long GC pause.")
-                            .loggedBy(logger.getName(), Map.of("lockName", name)));
+                            .withKeys(Map.of("lockName", name)));
         } else if (result == Result.UNDECIDED) {
             logger.atWarn()
                     .addKeyValue("lockName", name)

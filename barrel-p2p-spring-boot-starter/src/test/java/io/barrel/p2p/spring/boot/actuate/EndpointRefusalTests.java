@@ -74,7 +74,7 @@ class EndpointRefusalTests {
             assertThat(map.snapshot()).isEmpty();
             assertThat(application.node().backups().files()).hasSize(1);
 
-            send("POST", "/maps?name=m&key=k&onNode=orders@a&name=&name=", PUT, TYPE, JSON);
+            send("POST", "/maps?name=m&key=k&onNode=orders@a", PUT, TYPE, JSON);
             send("POST", "/maps/m?key=url&value=v", "");
             assertThat(map.snapshot()).isEqualTo(Map.of("k", "1.10", "url", "v"));
             assertThat(send("POST", "/store/export?onNode=orders@a", "")).contains("1.10");

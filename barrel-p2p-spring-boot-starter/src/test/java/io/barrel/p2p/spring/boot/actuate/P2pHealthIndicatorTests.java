@@ -79,8 +79,8 @@ class P2pHealthIndicatorTests {
 
     @Test
     void nodeThatAllContactsRefuseIsOutOfServiceAndReportsWhy() {
-        JoinAttempts silent = new JoinAttempts(2, 0, Map.of("a@h at h:1", "nothing answered"));
-        JoinAttempts refused = new JoinAttempts(2, 1, Map.of("a@h at h:1", "it refuses this node"));
+        JoinAttempts silent = new JoinAttempts(2, 0, Map.of("a@h at h:1", "nothing answered"), false);
+        JoinAttempts refused = new JoinAttempts(2, 1, Map.of("a@h at h:1", "it refuses this node"), false);
 
         assertThat(health(MockNode.joining(silent), 0).getStatus().getCode()).isEqualTo("UNKNOWN");
         assertThat(health(MockNode.joining(refused), 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
@@ -99,7 +99,7 @@ class P2pHealthIndicatorTests {
 
     @Test
     void displacedNodeIsOutOfServiceEvenIfItHasServed() {
-        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"), false));
         P2pHealthIndicator indicator = indicator(mock, 0, Isolated.UP);
         acceptTraffic();
 
@@ -111,7 +111,7 @@ class P2pHealthIndicatorTests {
 
     @Test
     void nodeWhosePeersLeftStaysUpWhenTheirSuccessorRefusesIt() {
-        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"), false));
         mock.departedPeers = 1;
 
         assertThat(health(mock, 1).getStatus().getCode()).isEqualTo("UP");
@@ -119,7 +119,7 @@ class P2pHealthIndicatorTests {
 
     @Test
     void nodeThatServedAloneStaysInServiceWhenANewcomerRefusesIt() {
-        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"), false));
         P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
         mock.become(NodeState.ALONE);
         acceptTraffic();
@@ -144,7 +144,7 @@ class P2pHealthIndicatorTests {
         mock.node.start();
         mock.problems.poll();
 
-        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"));
+        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node"), false);
 
         assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
     }
@@ -152,7 +152,7 @@ class P2pHealthIndicatorTests {
     @Test
     void newNodeThatHasJoinedOnlyOtherRefusedOnesIsOutOfService() {
         MockNode mock = MockNode.in(NodeState.JOINED);
-        mock.attempts = new JoinAttempts(3, 3, Map.of("a@h at h:1", "it refuses this node"));
+        mock.attempts = new JoinAttempts(3, 3, Map.of("a@h at h:1", "it refuses this node"), false);
 
         assertThat(health(mock, 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
     }
@@ -209,7 +209,7 @@ class P2pHealthIndicatorTests {
     @ParameterizedTest
     @CsvSource({"true, UP", "false, OUT_OF_SERVICE"})
     void nodeThatServedWhileItsContactsWereSilentStaysInServiceWhenItIsJoined(boolean served, String status) {
-        MockNode mock = MockNode.joining(new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered")));
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered"), false));
         P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
         mock.catchingUp = !served;
         acceptTraffic();

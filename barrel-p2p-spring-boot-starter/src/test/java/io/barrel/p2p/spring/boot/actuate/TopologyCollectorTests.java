@@ -131,6 +131,7 @@ class TopologyCollectorTests {
                                 Map.of(),
                                 MockNode.START,
                                 null,
+                                null,
                                 null))
                         .toList());
     }

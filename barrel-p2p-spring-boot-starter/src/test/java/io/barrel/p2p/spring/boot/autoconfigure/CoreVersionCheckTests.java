@@ -11,12 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.test.context.FilteredClassLoader;
-import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.OverridingClassLoader;
-import org.springframework.test.util.ReflectionTestUtils;
 
 class CoreVersionCheckTests {
 
@@ -38,22 +33,6 @@ class CoreVersionCheckTests {
                 .isThrownBy(() -> CoreVersionCheck.check(core))
                 .withMessageContainingAll("starter " + Version.current(), "core " + core)
                 .satisfies(failure -> assertThat(failure.remedy()).contains("barrel-p2p-bom"));
-    }
-
-    @Test
-    void coreWithoutTheVersionClassIsNamedAsAnEarlyRelease() throws ClassNotFoundException {
-        ClassLoader loader = new OverridingClassLoader(new FilteredClassLoader(Version.class)) {
-            @Override
-            protected boolean isEligibleForOverriding(String name) {
-                return name.equals(CoreVersionCheck.class.getName());
-            }
-        };
-        Object check = BeanUtils.instantiateClass(loader.loadClass(CoreVersionCheck.class.getName()));
-
-        assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(
-                        () -> ReflectionTestUtils.invokeMethod(check, "initialize", new GenericApplicationContext()))
-                .withMessageContainingAll("release 1 or 2", "barrel-p2p-bom");
     }
 
     /** Each release has left its data. */

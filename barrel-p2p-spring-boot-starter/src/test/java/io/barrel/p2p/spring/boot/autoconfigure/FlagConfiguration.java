@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Beans that a real capability has in {@link CapabilitiesConfiguration} and {@code ContributorConfiguration}. */
+/** Beans that a real capability has in the auto-configuration and in {@code ContributorConfiguration}. */
 @AutoConfiguration(after = P2pEndpointAutoConfiguration.class)
 @ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
 @EnableConfigurationProperties(FlagProperties.class)

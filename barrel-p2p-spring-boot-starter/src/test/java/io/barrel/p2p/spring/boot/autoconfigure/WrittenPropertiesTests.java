@@ -6,18 +6,13 @@ import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.security.Cookie;
 import java.io.File;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -252,22 +247,6 @@ class WrittenPropertiesTests {
 
         assertThat(config.dataDir()).isEqualTo(Path.of("/here/node"));
         assertThat(config.keyDir()).isEqualTo(Path.of("/here/keys"));
-    }
-
-    @Test
-    void keysOfANodeOnTheClassPathAreWarnedOf(@TempDir Path classes, CapturedOutput output) throws IOException {
-        Path former = Files.createDirectory(classes.resolve("former-node"));
-        Files.createFile(former.resolve("node.state"));
-        try (URLClassLoader loader = new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
-            assertThat(configured(runner.withClassLoader(loader).withPropertyValues("barrel.p2p.data-dir=former-node"))
-                            .dataDir())
-                    .isEqualTo(Path.of("former-node"));
-        }
-
-        assertThat(output)
-                .contains("The class path has the keys of a node, in " + former)
-                .contains("move the directory to " + Path.of("former-node").toAbsolutePath());
     }
 
     @Test

@@ -55,9 +55,7 @@ final class SimNode implements AutoCloseable {
         context.getBeanFactory().registerSingleton("node", node);
         context.getBeanFactory().registerSingleton("database", nodes.database());
         context.register(Application.class, configuration, SimMethods.class);
-        // Of the capabilities, only the beans of caches.
-        context.register(
-                ClassUtils.resolveClassName(SimNode.class.getPackageName() + ".P2pCacheAutoConfiguration", null));
+        context.register(CacheConfiguration.class);
         context.register(autoConfigurations());
         context.refresh();
     }

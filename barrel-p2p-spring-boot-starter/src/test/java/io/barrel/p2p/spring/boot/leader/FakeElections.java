@@ -7,6 +7,7 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Election;
+import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.Leader;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.leader.Leadership;
@@ -73,6 +74,11 @@ final class FakeElections implements LeaderElection {
         return List.of();
     }
 
+    @Override
+    public CompletionStage<Void> resign(String election, Duration abstain) {
+        return taken(election).resign(abstain);
+    }
+
     final class Taken implements Candidacy {
 
         private final String election;
@@ -93,6 +99,16 @@ final class FakeElections implements LeaderElection {
         @Override
         public String election() {
             return election;
+        }
+
+        @Override
+        public Guarantee guarantee() {
+            return options.guarantee();
+        }
+
+        @Override
+        public CompletionStage<Void> decided(Duration maxVacancy) {
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override

@@ -173,7 +173,15 @@ class P2pTemplateTests {
     @Test
     void eachMemberThatIsThereRepliesOrFails() {
         Member suspect = new Member(
-                MockNode.ACTIVE, 7, MemberStatus.SUSPECT, MockNode.address(2), Map.of(), MockNode.START, null, null);
+                MockNode.ACTIVE,
+                7,
+                MemberStatus.SUSPECT,
+                MockNode.address(2),
+                Map.of(),
+                MockNode.START,
+                null,
+                null,
+                null);
         List<Member> members = Stream.concat(mock.roster.members().stream(), Stream.of(suspect))
                 .toList();
         given(mock.roster.members()).willReturn(members);

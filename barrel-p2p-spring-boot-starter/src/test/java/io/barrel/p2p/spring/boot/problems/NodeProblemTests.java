@@ -99,7 +99,7 @@ class NodeProblemTests extends ProblemRows {
 
         assertThat(begins("warning", "cleanup")).contains("billing");
         assertThat(cluster.log.alarms())
-                .filteredOn(LogCapture.Line::logger, "io.barrel.p2p.scope.NameConflicts")
+                .filteredOn(LogCapture.Line::logger, "io.barrel.p2p.Problems")
                 .anyMatch(line -> line.keys().contains("otherApplication=\"billing\""));
         String scope = "barrel.p2p.scope=application";
         endsAfter(scope + " in both", () -> {

@@ -85,7 +85,7 @@ class ReplicaProblemTests extends ProblemRows {
         b.host.clockAhead(Duration.ofHours(1));
 
         begins("error", null);
-        assertThat(cluster.log.alarms()).extracting(LogCapture.Line::logger).contains("io.barrel.p2p.access.Clocks");
+        assertThat(cluster.log.alarms()).extracting(LogCapture.Line::logger).contains("io.barrel.p2p.Problems");
         endsAfter("NTP", () -> b.host.clockAhead(Duration.ZERO));
     }
 

@@ -93,15 +93,4 @@ class P2pRemindersTests {
                 .isThrownBy(() -> typed.payload(reminder, Integer.class))
                 .withMessageContaining("the reminder cannot be deserialized as java.lang.Integer");
     }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void deprecatedNamesWorkWithAMockThatStubsOnlyThem() {
-        ReminderStatus reminder = mock();
-        given(reminder.payload()).willReturn(StandardCharsets.UTF_8.encode("alice"));
-        given(reminders.comeNow("t", "a")).willReturn(CompletableFuture.completedStage(true));
-
-        assertThat(typed.about(reminder, String.class)).isEqualTo("alice");
-        assertThat(typed.comeNow("t", "a")).isCompletedWithValue(true);
-    }
 }

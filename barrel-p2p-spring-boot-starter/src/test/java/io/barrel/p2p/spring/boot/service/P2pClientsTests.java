@@ -207,17 +207,6 @@ class P2pClientsTests {
     }
 
     @Test
-    void deprecatedAnnotationStillMarksMethodsAndInterfacesAsIdempotent() {
-        given(services.callRepeatable(any(), any(), any(), any()))
-                .willAnswer(call -> CompletableFuture.completedStage(UTF_8.encode("7")));
-
-        RepeatableMethod stock = clients.client(RepeatableMethod.class, "stock");
-
-        assertThat(stock.pieces()).isEqualTo(7);
-        assertThat(stock.shelves()).isEqualTo(7);
-    }
-
-    @Test
     void boundsOfTimeAndNameHold() {
         InstanceChoice choice = InstanceChoice.roundRobin();
         for (Duration timeout : List.of(Duration.ZERO, Duration.ofMinutes(11))) {
@@ -299,20 +288,6 @@ class P2pClientsTests {
         int shelves();
 
         int take();
-    }
-
-    @P2pRepeatable
-    @SuppressWarnings("deprecation")
-    interface RepeatableType {
-
-        int pieces();
-    }
-
-    @SuppressWarnings("deprecation")
-    interface RepeatableMethod extends RepeatableType {
-
-        @P2pRepeatable
-        int shelves();
     }
 
     interface Nothing {

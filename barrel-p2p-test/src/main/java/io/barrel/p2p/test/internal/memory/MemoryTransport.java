@@ -265,7 +265,7 @@ final class MemoryTransport implements Transport {
     public TransportStatistics statistics() {
         int links = (int) open.stream().filter(MemoryConnection::isLink).count();
         return new TransportStatistics(
-                bytesSent, bytesReceived, links, open.size() - links, dials.size(), 0, 0, shed, 0);
+                bytesSent, bytesReceived, links, open.size() - links, dials.size(), 0, 0, shed, 0, 0, 0, 0);
     }
 
     @Override

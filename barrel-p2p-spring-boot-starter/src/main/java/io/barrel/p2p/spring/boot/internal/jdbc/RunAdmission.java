@@ -43,7 +43,7 @@ public final class RunAdmission implements AutoCloseable {
     /** The connections that runs leave free: two for the store and the leases, and two for the application. */
     private static final int RESERVED = 4;
 
-    /** So that one long run does not hold up all others. Release 3 documented a pool of five for two runs. */
+    /** So that one long run does not hold up all others. The manual promises two runs with a pool of five. */
     private static final int CAREFUL_RUNS = 2;
 
     /** How long a stop waits for a run to get its connection. */

@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +64,10 @@ public final class RunPruner implements SmartLifecycle {
             problems.clear(ProblemCode.DATABASE_FAILING, "p2p_run");
             return more ? PAUSE : PERIOD;
         } catch (DataAccessException e) {
-            problems.raise(ProblemCode.DATABASE_FAILING
-                    .warning(
-                            "p2p_run",
-                            "Expired records of runs cannot be deleted: " + e.getMostSpecificCause(),
-                            "Check the database, and grant DELETE on that table. The node retries each minute.")
-                    .loggedBy("io.barrel.p2p.spring.boot.jdbc.RunPruner", Map.of()));
+            problems.raise(ProblemCode.DATABASE_FAILING.warning(
+                    "p2p_run",
+                    "Expired records of runs cannot be deleted: " + e.getMostSpecificCause(),
+                    "Check the database, and grant DELETE on that table. The node retries each minute."));
             return RETRY;
         }
     }

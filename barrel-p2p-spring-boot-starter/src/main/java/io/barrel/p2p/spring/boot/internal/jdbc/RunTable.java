@@ -47,7 +47,7 @@ final class RunTable {
         this.lockWait = lockWait;
     }
 
-    /** Release 3 needed no {@code UPDATE} privilege, so a user may lack it. */
+    /** The {@code UPDATE} privilege is optional. */
     private boolean canUpdate() {
         try {
             database.autoCommit(jdbc -> jdbc.update(database.sql("update p2p_run set writer = 0 where 1 = 0")));

@@ -210,9 +210,7 @@ public final class AnnotatedMethod {
                     bean + "." + method.getName(),
                     name() + " cannot be overridden by its proxy, so it runs without a transaction or other advice.",
                     "Make it neither final nor package-private.");
-            String logger = "io.barrel.p2p.spring.boot.method.AnnotatedMethod";
-            IgnoredConfiguration.report(
-                    beans, problem.loggedBy(logger, Map.of("annotation", annotation.getSimpleName())));
+            IgnoredConfiguration.report(beans, problem.withKeys(Map.of("annotation", annotation.getSimpleName())));
         }
     }
 

@@ -168,8 +168,7 @@ final class ArgumentValidation {
                     ClassUtils.getQualifiedMethodName(method),
                     name + " is called without validation: " + failure.getMessage(),
                     "Correct its constraints.");
-            String logger = "io.barrel.p2p.spring.boot.method.ArgumentValidation";
-            IgnoredConfiguration.report(beans, problem.loggedBy(logger, Map.of("reason", failure)));
+            IgnoredConfiguration.report(beans, problem.withKeys(Map.of("reason", failure)));
         }
     }
 

@@ -1,4 +1,4 @@
-/** What several packages share: properties, transactions, and the former names of auto-configurations. */
+/** What several packages share: properties and transactions. */
 @NullMarked
 package io.barrel.p2p.spring.boot.internal.support;
 

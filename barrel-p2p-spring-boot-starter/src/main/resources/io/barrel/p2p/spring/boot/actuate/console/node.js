@@ -91,7 +91,7 @@ export class Refused extends Error {
 class Misdirected extends Error {
 
     constructor(node) {
-        super(node ?? "a node that is read-only or runs an earlier release");
+        super(node ?? "a node that is read-only");
         this.node = node;
     }
 }
@@ -128,9 +128,6 @@ async function readSummary() {
     try {
         return await repeated(async () => {
             const summary = await get(SUMMARY);
-            if (!summary.onNode) {
-                throw new Misdirected();
-            }
             target = summary.onNode;
             unreached = false;
             return summary;
@@ -182,7 +179,7 @@ async function repeated(request) {
         await new Promise((resume) => setTimeout(resume, Math.random() * Math.min(5 * attempt, MAX_PAUSE_MILLIS)));
     }
     const who = answered.size === 1 ? [...answered][0] : `${answered.size} other nodes`;
-    throw new Refused(`${target === ANY ? "A node of this release" : target} was not reached: only ${who} answered. It is gone or not ready,`
+    throw new Refused(`${target} was not reached: only ${who} answered. It is gone or not ready,`
         + " or the load balancer is sticky. Open its own address, or choose another node.", MISDIRECTED);
 }
 

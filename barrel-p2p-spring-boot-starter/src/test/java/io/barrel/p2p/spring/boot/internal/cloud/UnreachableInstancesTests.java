@@ -91,6 +91,14 @@ class UnreachableInstancesTests {
     private void suspect(NodeId node) {
         given(roster.member(node))
                 .willReturn(Optional.of(new Member(
-                        node, 7, MemberStatus.SUSPECT, MockNode.address(2), Map.of(), MockNode.START, null, null)));
+                        node,
+                        7,
+                        MemberStatus.SUSPECT,
+                        MockNode.address(2),
+                        Map.of(),
+                        MockNode.START,
+                        null,
+                        null,
+                        null)));
     }
 }

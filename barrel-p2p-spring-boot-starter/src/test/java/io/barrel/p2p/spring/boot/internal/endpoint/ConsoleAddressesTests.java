@@ -96,6 +96,7 @@ class ConsoleAddressesTests {
             MemberStatus status, String host, @Nullable String advertised, @Nullable Map<String, String> web) {
         Map<String, String> metadata = advertised == null ? Map.of() : Map.of(ConsoleAddresses.KEY, advertised);
         return consoles.of(
-                new Member(NODE, 1, status, new PeerAddress(host, 9100), metadata, Instant.EPOCH, null, null), web);
+                new Member(NODE, 1, status, new PeerAddress(host, 9100), metadata, Instant.EPOCH, null, null, null),
+                web);
     }
 }

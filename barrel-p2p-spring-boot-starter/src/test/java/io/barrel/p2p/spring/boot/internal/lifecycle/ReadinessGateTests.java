@@ -90,7 +90,7 @@ class ReadinessGateTests {
 
     @Test
     void contactThatRefusesHasAnsweredAndIsNamed(CapturedOutput output) {
-        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"));
+        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"), false);
         mock.become(NodeState.JOINING);
         mock.sync.state = SyncState.WAITING;
         at(45, () -> {

@@ -41,7 +41,8 @@ import org.springframework.context.event.EventListener;
 @ExtendWith(OutputCaptureExtension.class)
 class RefusedNodeTests {
 
-    private static final JoinAttempts REFUSED = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"));
+    private static final JoinAttempts REFUSED =
+            new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"), false);
 
     private final MockNode mock = new MockNode();
 

@@ -48,6 +48,6 @@ class OtherInstancesTests {
     private static Member member(String node, @Nullable String application, MemberStatus status) {
         Map<String, String> metadata = application == null ? Map.of() : Map.of(OtherInstances.KEY, application);
         return new Member(
-                NodeId.of(node), 1, status, new PeerAddress("127.0.0.1", 1), metadata, Instant.EPOCH, null, null);
+                NodeId.of(node), 1, status, new PeerAddress("127.0.0.1", 1), metadata, Instant.EPOCH, null, null, null);
     }
 }

@@ -60,7 +60,7 @@ import org.springframework.transaction.ReactiveTransactionManager;
 
 /** When the application gets caches whose evictions reach all nodes. */
 @ExtendWith(OutputCaptureExtension.class)
-class P2pCacheAutoConfigurationTests {
+class CacheConfigurationTests {
 
     private final MockNode mock = new MockNode();
 

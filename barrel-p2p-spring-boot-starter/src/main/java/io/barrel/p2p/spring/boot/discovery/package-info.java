@@ -1,5 +1,0 @@
-/** Only the former name of an auto-configuration. */
-@NullMarked
-package io.barrel.p2p.spring.boot.discovery;
-
-import org.jspecify.annotations.NullMarked;
