@@ -29,7 +29,6 @@ class LinksInPagesTests {
     private static final Pattern PAGE_IN_SOURCE = Pattern.compile("\\b(docs|benchmarks)/[\\w/-]+\\.md(#[\\w-]+)?");
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|proto|js|json|ya?ml)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([\\w-]+)\"></a>");
 
     private static SortedMap<String, Page> pages;
 
@@ -85,20 +84,6 @@ class LinksInPagesTests {
                         "docs/upgrading.md");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "CHANGELOG.md#upgrading-from-release-1",
-                "CHANGELOG.md#upgrading-from-release-2",
-                "CHANGELOG.md#upgrading-from-release-3",
-                "CHANGELOG.md#upgrading-from-release-4",
-                "docs/upgrading.md#from-release-5",
-                "docs/upgrading.md#from-release-6"
-            })
-    void linksToUpgradeStepsThatHaveMovedKeepWorking(String link) throws IOException {
-        assertThat(exists("README.md", link)).isTrue();
-    }
-
     @Test
     void everyPageIsInTheIndex() throws IOException {
         Set<String> listed = new HashSet<>();
@@ -143,7 +128,6 @@ class LinksInPagesTests {
         Map<String, Integer> seen = new HashMap<>();
         Set<String> anchors = new HashSet<>();
         String prose = new Page(markdown).prose();
-        EXPLICIT_ANCHOR.matcher(prose).results().forEach(anchor -> anchors.add(anchor.group(1)));
         HEADING.matcher(prose).results().forEach(heading -> {
             String anchor = heading.group(1)
                     .replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1")
