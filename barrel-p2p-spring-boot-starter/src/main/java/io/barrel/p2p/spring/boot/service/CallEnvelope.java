@@ -44,7 +44,11 @@ final class CallEnvelope {
     }
 
     static ByteBuffer write(JsonCalls.Call call) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int size = 32 + call.method().length();
+        for (ByteBuffer argument : call.arguments()) {
+            size += argument.remaining() + 1;
+        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream(size);
         try (JsonGenerator json = generator(out)) {
             json.writeStartObject();
             json.writeStringProperty("method", call.method());
