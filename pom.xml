@@ -119,8 +119,9 @@
 
         <spring-boot.version>4.1.4</spring-boot.version>
         <netty-incubator-quic.version>0.0.75.Final</netty-incubator-quic.version>
-        <!-- These two are relocated into the core. The compiler of Protocol Buffers has the version of the runtime. -->
+        <!-- These three are relocated into the core. The compiler of Protocol Buffers has the version of the runtime. -->
         <bouncycastle.version>1.87</bouncycastle.version>
+        <jackson-core.version>3.1.9</jackson-core.version>
         <protobuf.version>4.36.2</protobuf.version>
         <hash4j.version>0.31.0</hash4j.version>
         <!-- Of Spring Cloud 2025.1.4. -->

@@ -112,7 +112,7 @@
             <classifier>windows-x86_64</classifier>
             <scope>runtime</scope>
         </dependency>
-        <!-- These two are relocated into this jar, see below. They are not passed on, but listed in the bill of materials. -->
+        <!-- These three are relocated into this jar, see below. They are not passed on, but listed in the bill of materials. -->
         <dependency>
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcprov-jdk18on</artifactId>
@@ -123,6 +123,12 @@
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
             <version>${protobuf.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-core</artifactId>
+            <version>${jackson-core.version}</version>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -143,8 +149,8 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <jvm>${core.jvm}</jvm>
-                    <!-- An application need not have it. -->
-                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on</classpathDependencyExcludes>
+                    <!-- An application need not have them. -->
+                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on,tools.jackson.core:jackson-core</classpathDependencyExcludes>
                     <systemPropertyVariables>
                         <!-- Fuzz tests replay their corpus among the other tests: no agent is to change the code under them. -->
                         <jazzer.hooks>false</jazzer.hooks>
@@ -154,7 +160,7 @@
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on</classpathDependencyExcludes>
+                    <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on,tools.jackson.core:jackson-core</classpathDependencyExcludes>
                 </configuration>
             </plugin>
             <plugin>
@@ -211,12 +217,15 @@ keep org.bouncycastle.asn1.ASN1Encoding
 keep org.bouncycastle.asn1.x500.X500NameBuilder
 keep org.bouncycastle.asn1.x509.V3TBSCertificateGenerator
 keep org.bouncycastle.asn1.x9.X9ObjectIdentifiers
-keep org.bouncycastle.crypto.signers.Ed25519Signer</echo>
+keep org.bouncycastle.crypto.signers.Ed25519Signer
+rule tools.jackson.** ${shaded.package}.jackson.@1
+keep tools.jackson.core.json.JsonFactory</echo>
                                 <!-- Only classes, so that no signature, service or resource comes along. -->
                                 <delete file="${shaded.directory}/original.jar"/>
                                 <zip destfile="${shaded.directory}/original.jar" compress="false">
                                     <zipfileset src="${com.google.protobuf:protobuf-java:jar}" includes="com/google/protobuf/*.class"/>
                                     <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="org/**/*.class"/>
+                                    <zipfileset src="${tools.jackson.core:jackson-core:jar}" includes="tools/**/*.class"/>
                                 </zip>
                                 <java classname="com.eed3si9n.jarjar.Main" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                                     <jvmarg value="-XX:TieredStopAtLevel=1"/>
@@ -227,6 +236,10 @@ keep org.bouncycastle.crypto.signers.Ed25519Signer</echo>
                                 </java>
                                 <unzip src="${shaded.directory}/relocated.jar" dest="${project.build.outputDirectory}">
                                     <patternset includes="**/*.class"/>
+                                </unzip>
+                                <unzip src="${tools.jackson.core:jackson-core:jar}" dest="${project.build.outputDirectory}/META-INF/licenses/jackson-core">
+                                    <patternset includes="META-INF/*LICENSE META-INF/NOTICE"/>
+                                    <flattenmapper/>
                                 </unzip>
                                 <replace dir="${project.build.directory}/generated-sources/protobuf" encoding="UTF-8"
                                          token="com.google.protobuf" value="${shaded.package}.protobuf"/>

@@ -45,6 +45,7 @@
                                         <exclude>io.netty:*:(,4.2)</exclude>
                                         <exclude>com.google.protobuf</exclude>
                                         <exclude>org.bouncycastle</exclude>
+                                        <exclude>tools.jackson.core</exclude>
                                     </excludes>
                                 </bannedDependencies>
                             </rules>

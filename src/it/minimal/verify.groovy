@@ -13,7 +13,7 @@ assert !log.contains('Tomcat') && !new File(basedir, 'target/data/store').exists
 // What would be published: the jars beside the one this project was built with, and the model it was built with.
 def root = basedir.toPath().resolve('../../../..')
 def modules = ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']
-def relocated = ['bcprov-jdk18on', 'protobuf-java']
+def relocated = ['bcprov-jdk18on', 'jackson-core', 'protobuf-java']
 for (module in modules) {
     def installed = new File(localRepositoryPath, "io/barrel/p2p/$module").listFiles().find { it.directory }
     def entries = { String suffix ->
@@ -50,7 +50,8 @@ new ZipFile(root.resolve("barrel-p2p-core/target/barrel-p2p-core-${version}.jar"
         def listed = components.find { it.name == library }
         assert listed.licenses && text("META-INF/licenses/${library}.txt").contains("$library $listed.version,")
     }
-    assert jar.entries().collect { it.name }.findAll { it =~ /^(org|com)\/|java\.security|META-INF\/versions|\.(SF|RSA)$/ } == []
+    assert text('META-INF/licenses/jackson-core/NOTICE') && text('META-INF/licenses/jackson-core/LICENSE')
+    assert jar.entries().collect { it.name }.findAll { it =~ /^(org|com|tools)\/|java\.security|META-INF\/versions|\.(SF|RSA)$/ } == []
 }
 
 // The starter's Javadoc has a page for each documented type, and for no other top-level type.

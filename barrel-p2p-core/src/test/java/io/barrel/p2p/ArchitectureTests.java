@@ -231,7 +231,7 @@ class ArchitectureTests {
     static final ArchRule librariesAreTheRelocatedOnes = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.google.protobuf..", "org.bouncycastle..")
+            .resideInAnyPackage("com.google.protobuf..", "org.bouncycastle..", "tools.jackson..")
             .because("the application may have another version, or none");
 
     @ArchTest

@@ -2,6 +2,8 @@ package io.barrel.p2p;
 
 import static io.barrel.p2p.backup.ImportMode.KEEP_VERSIONS;
 import static io.barrel.p2p.backup.ImportMode.OVERWRITE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -97,10 +98,6 @@ class ImportChecksTests extends BackupsTest {
         for (int length = 1; length < WHOLE.strip().length(); length++) {
             assertThat(refusal(WHOLE.substring(0, length))).contains("Nothing was imported", "cut short");
         }
-        byte[] wide = ("\ufeff" + BEGIN + ENTRY + end(1)).strip().getBytes(UTF_16LE);
-        for (int length = 0; length < wide.length; length++) {
-            assertThat(refusal(Arrays.copyOf(wide, length))).isNotEmpty();
-        }
     }
 
     @Test
@@ -143,12 +140,34 @@ class ImportChecksTests extends BackupsTest {
         for (byte[] file : List.of(
                 WHOLE.strip().getBytes(UTF_8),
                 ("\ufeff\n" + WHOLE.replace("\n", " \r\n\r\n")).getBytes(UTF_8),
-                ("\ufeff" + WHOLE.replace("\n", "\r\n")).getBytes(UTF_16LE),
                 WHOLE.lines().sorted().collect(Collectors.joining("\n")).getBytes(UTF_8),
                 ("{ \"format\": 1, \"barrel-p2p-export\" : \"begin\" }\n" + LINES + end(3)).getBytes(UTF_8),
                 (BEGIN + ENTRY + end(1) + "\ufeff" + BEGIN + ENTRY + ENTRY + end(2)).getBytes(UTF_8))) {
             assertThat(load(file)).hasToString("3 imported, 0 unchanged, 0 superseded, 0 expired, 0 refused");
         }
+    }
+
+    @Test
+    void fileInUtf16IsRefusedWithTheFix() throws IOException {
+        for (String text : List.of(WHOLE, LINES, "\ufeff" + WHOLE, "\ufeff\r\n" + LINES)) {
+            assertThat(refusal(text.getBytes(UTF_16LE))).contains("as UTF-8");
+            assertThat(refusal(text.getBytes(UTF_16BE))).contains("as UTF-8");
+        }
+    }
+
+    @Test
+    void lineInAnotherEncodingIsRefusedAndTheOthersAreImported() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.writeBytes(ENTRY.replace("\"k\"", "\"first\"").getBytes(UTF_8));
+        file.writeBytes(ENTRY.replace("\"v\"", "\"\u00e4\"").getBytes(ISO_8859_1));
+        file.writeBytes(ENTRY.getBytes(UTF_16BE));
+        file.writeBytes(ENTRY.replace("\"k\"", "\"last\"").getBytes(UTF_8));
+
+        assertThat(load(file.toByteArray()).refusals())
+                .allSatisfy(refusal -> assertThat(refusal.reason()).contains("save the file as UTF-8"))
+                .extracting(RefusedLine::line)
+                .containsExactly(2L, 3L);
+        assertThat(map(node).snapshot()).containsOnlyKeys("first", "last");
     }
 
     @Test
@@ -161,7 +180,6 @@ class ImportChecksTests extends BackupsTest {
                     .contains("jq -c '.[]'");
         }
         assertThat(refusal(WHOLE.replace("{\"", "{\n  \""))).contains("indented", "jq -c");
-        assertThat(refusal(WHOLE.getBytes(UTF_16LE))).contains("UTF-16", "as UTF-8");
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (OutputStream gzip = new GZIPOutputStream(compressed)) {
             gzip.write(WHOLE.getBytes(UTF_8));

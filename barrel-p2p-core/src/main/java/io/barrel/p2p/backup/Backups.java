@@ -68,7 +68,7 @@ public interface Backups {
      * <p>Lines that begin with a {@linkplain ExportOptions#marks mark} are first copied to a temporary file beside the
      * store. Unless they are whole, nothing is imported, and {@link BackupException} is thrown.
      *
-     * @param lines UTF-8, or UTF-16 with a byte order mark; not closed
+     * @param lines UTF-8, with or without a byte order mark; not closed
      * @throws IOException if the stream cannot be read
      */
     ImportResult importLines(InputStream lines, ImportMode mode) throws IOException;

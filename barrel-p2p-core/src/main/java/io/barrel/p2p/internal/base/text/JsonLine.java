@@ -1,5 +1,10 @@
 package io.barrel.p2p.internal.base.text;
 
+import io.barrel.p2p.internal.shaded.jackson.core.JsonGenerator;
+import io.barrel.p2p.internal.shaded.jackson.core.ObjectWriteContext;
+import io.barrel.p2p.internal.shaded.jackson.core.json.JsonFactory;
+import io.barrel.p2p.internal.shaded.jackson.core.json.JsonWriteFeature;
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +12,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,19 +28,27 @@ public final class JsonLine {
 
     private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
 
+    private static final JsonFactory ASCII = JsonFactory.builder()
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
+
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     /** Creates a line without fields. */
     public JsonLine() {}
 
     /**
-     * Reads a line. A field that is {@code null} counts as missing.
+     * Reads a line, which may have blanks and byte order marks at its ends. A field that is {@code null} counts as
+     * missing.
      *
      * @throws IllegalArgumentException if it is not such an object; the message has the column
      */
     public static JsonLine parse(String text) {
         JsonLine line = new JsonLine();
-        new JsonLineParser(text, false).readInto(line.fields);
+        String json = UserText.strip(text);
+        String indent = " ".repeat(text.indexOf(json)); // keeps the columns
+        new JsonLineParser(indent + json, false).readInto(line.fields);
         return line;
     }
 
@@ -191,32 +203,20 @@ public final class JsonLine {
     /** The line as JSON in ASCII, which no code page garbles, without a line break. */
     @Override
     public String toString() {
-        StringBuilder json = new StringBuilder("{");
-        fields.forEach((field, value) -> {
-            quote(field, json.append(json.length() > 1 ? "," : ""));
-            json.append(':');
-            if (value instanceof String text) {
-                quote(text, json);
-            } else {
-                json.append(value);
-            }
-        });
-        return json.append('}').toString();
-    }
-
-    private static void quote(String text, StringBuilder json) {
-        json.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char unit = text.charAt(i);
-            int escape = JsonLineParser.ESCAPED.indexOf(unit);
-            if (escape >= 0 && unit != '/') {
-                json.append('\\').append(JsonLineParser.ESCAPES.charAt(escape));
-            } else if (unit < ' ' || unit > '~') {
-                json.append("\\u").append(HexFormat.of().toHexDigits(unit));
-            } else {
-                json.append(unit);
-            }
+        StringWriter line = new StringWriter();
+        try (JsonGenerator json = ASCII.createGenerator(ObjectWriteContext.empty(), line)) {
+            json.writeStartObject();
+            fields.forEach((field, value) -> {
+                if (value instanceof Long number) {
+                    json.writeNumberProperty(field, number);
+                } else if (value instanceof Boolean flag) {
+                    json.writeBooleanProperty(field, flag);
+                } else {
+                    json.writeStringProperty(field, (String) value);
+                }
+            });
+            json.writeEndObject();
         }
-        json.append('"');
+        return line.toString();
     }
 }

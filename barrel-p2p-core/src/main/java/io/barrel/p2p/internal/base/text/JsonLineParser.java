@@ -1,31 +1,30 @@
 package io.barrel.p2p.internal.base.text;
 
+import io.barrel.p2p.internal.shaded.jackson.core.JacksonException;
+import io.barrel.p2p.internal.shaded.jackson.core.JsonParser;
+import io.barrel.p2p.internal.shaded.jackson.core.JsonParser.NumberType;
+import io.barrel.p2p.internal.shaded.jackson.core.JsonToken;
+import io.barrel.p2p.internal.shaded.jackson.core.ObjectReadContext;
+import io.barrel.p2p.internal.shaded.jackson.core.TokenStreamLocation;
+import io.barrel.p2p.internal.shaded.jackson.core.json.JsonFactory;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one JSON object (RFC 8259) without nested objects and arrays. Used once. */
+/** Reads one JSON object without nested objects and arrays. No refusal repeats a value, which may be a secret. */
 final class JsonLineParser {
-
-    /** The characters that follow a backslash, and those that they stand for. */
-    static final String ESCAPES = "\"\\/bfnrt";
-
-    static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
     private static final int MAX_FIELDS = 64;
 
-    private static final Pattern WORD = Pattern.compile("(?:true|false|null|-?(?:0|[1-9][0-9]{0,17}))(?![\\w.])");
-
-    private static final Pattern SCALAR =
-            Pattern.compile("(?:true|false|null|-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][-+]?[0-9]+)?)(?![\\w.])");
+    /** Without a table of names, which would keep those of every request. */
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+            .build();
 
     private final String text;
     private final boolean document;
-    private int at;
 
     /** A {@code document} may have several lines and any numbers, which are read as text. */
     JsonLineParser(String text, boolean document) {
@@ -35,113 +34,88 @@ final class JsonLineParser {
 
     /** @throws IllegalArgumentException if the text is not such an object */
     void readInto(Map<String, Object> fields) {
-        Set<String> names = new HashSet<>();
-        expect('{', document ? "{" : "{; each line is one JSON object. Convert an array with jq -c '.[]'");
-        if (!skip('}')) {
-            do {
-                expect('"', "the name of a field in double quotes");
-                String name = string();
+        try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                throw expected(
+                        json, document ? "{" : "{; each line is one JSON object. Convert an array with jq -c '.[]'");
+            }
+            Set<String> names = new HashSet<>();
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+                String name = string(json);
                 if (!names.add(name)) {
                     throw new IllegalArgumentException("It has the field \"" + LogSafeText.of(name, 40) + "\" twice");
                 }
                 if (names.size() > MAX_FIELDS) {
                     throw new IllegalArgumentException("It has more than " + MAX_FIELDS + " fields");
                 }
-                expect(':', "a colon");
-                Object value = value(name);
+                Object value = value(json, name);
                 if (value != null) {
                     fields.put(name, value);
                 }
-            } while (skip(','));
-            expect('}', "a comma or }");
-        }
-        skipSpace();
-        if (at < text.length()) {
-            throw expected(
-                    text.charAt(at) == '{'
-                            ? "a line end between two objects. curl -d removes line ends; use --data-binary"
-                            : "the end of the line");
-        }
-    }
-
-    private @Nullable Object value(String field) {
-        if (skip('"')) {
-            return string();
-        }
-        Matcher word = (document ? SCALAR : WORD).matcher(text).region(at, text.length());
-        if (!word.lookingAt()) {
-            throw expected("a string, a whole number, true or false for \"" + LogSafeText.of(field, 40)
-                    + "\"; JSON as a value goes into a string");
-        }
-        at = word.end();
-        return switch (word.group()) {
-            case "null" -> null;
-            case "true" -> true;
-            case "false" -> false;
-            default -> document ? word.group() : Long.valueOf(word.group());
-        };
-    }
-
-    /** Reads what follows an opening quote. */
-    private String string() {
-        int begin = at;
-        StringBuilder string = new StringBuilder();
-        while (at < text.length() && text.charAt(at) != '"') {
-            char unit = text.charAt(at);
-            if (unit < ' ' && (document || unit != '\t')) {
-                throw expected("an escape instead of a control character");
             }
-            at++;
-            string.append(unit == '\\' ? escaped() : unit);
+            if (json.nextToken() != null) {
+                throw expected(
+                        json,
+                        json.isExpectedStartObjectToken()
+                                ? "a line end between two objects. curl -d removes line ends; use --data-binary"
+                                : "the end of the line");
+            }
+        } catch (JacksonException quotesTheText) {
+            throw expected(
+                    Objects.requireNonNullElse(quotesTheText.getLocation(), TokenStreamLocation.NA),
+                    "valid JSON: names and strings are in double quotes, a backslash is written twice,"
+                            + " and a tab as \\t");
         }
-        expect('"', "a closing quote");
-        if (string.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+    }
+
+    private @Nullable Object value(JsonParser json, String field) {
+        JsonToken token = json.nextToken();
+        if (token == JsonToken.VALUE_STRING) {
+            return string(json);
+        }
+        if (token == JsonToken.VALUE_NULL) {
+            return null;
+        }
+        if (token.isBoolean()) {
+            return json.getBooleanValue();
+        }
+        if (document && token.isNumeric()) {
+            return json.getString();
+        }
+        if (token == JsonToken.VALUE_NUMBER_INT && json.getNumberType() != NumberType.BIG_INTEGER) {
+            return json.getLongValue();
+        }
+        throw expected(
+                json,
+                "a string, a whole number, true or false for \"" + LogSafeText.of(field, 40)
+                        + "\"; JSON as a value goes into a string");
+    }
+
+    private static String string(JsonParser json) {
+        String string = json.getString();
+        if (hasLoneSurrogate(string)) {
             throw new IllegalArgumentException(
-                    "The string at column " + begin + " is not valid Unicode; save the file as UTF-8");
+                    "The string at column " + (json.currentTokenLocation().getCharOffset() + 1)
+                            + " is not valid Unicode; save the file as UTF-8");
         }
-        return string.toString();
+        return string;
     }
 
-    private char escaped() {
-        int escape = at < text.length() ? ESCAPES.indexOf(text.charAt(at)) : -1;
-        if (escape >= 0) {
-            at++;
-            return ESCAPED.charAt(escape);
+    private static boolean hasLoneSurrogate(String text) {
+        return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
+    }
+
+    private IllegalArgumentException expected(JsonParser json, String what) {
+        return expected(json.currentTokenLocation(), what);
+    }
+
+    private IllegalArgumentException expected(TokenStreamLocation location, String what) {
+        if (text.indexOf('\0') >= 0 || hasLoneSurrogate(text)) {
+            return new IllegalArgumentException("It is not text in UTF-8; save the file as UTF-8");
         }
-        if (!text.startsWith("u", at)
-                || at + 5 > text.length()
-                || !text.substring(at + 1, at + 5).chars().allMatch(HexFormat::isHexDigit)) {
-            throw expected("an escape of JSON; a backslash is written twice");
-        }
-        at += 5;
-        return (char) HexFormat.fromHexDigits(text, at - 4, at);
-    }
-
-    private void expect(char next, String what) {
-        if (!skip(next)) {
-            throw expected(what);
-        }
-    }
-
-    private boolean skip(char next) {
-        skipSpace();
-        boolean found = at < text.length() && text.charAt(at) == next;
-        at += found ? 1 : 0;
-        return found;
-    }
-
-    private void skipSpace() {
-        while (at < text.length() && isSpace(text.charAt(at))) {
-            at++;
-        }
-    }
-
-    private boolean isSpace(char unit) {
-        return document ? " \t\r\n".indexOf(unit) >= 0 : LineReader.isSpace(unit);
-    }
-
-    private IllegalArgumentException expected(String what) {
+        long at = location.getCharOffset();
         return new IllegalArgumentException(
-                (at < text.length() ? "At column " + (at + 1) : "At the end of the line") + ", expected " + what);
+                (at >= 0 && at < text.length() ? "At column " + (at + 1) : "At the end of the line") + ", expected "
+                        + what);
     }
 }

@@ -3,16 +3,14 @@ package io.barrel.p2p.internal.base.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of a text as people save it, in bounded memory: UTF-8, or UTF-16 with a byte order mark, with any
- * line ends. Bytes that are not valid become a lone surrogate, which no valid text has. For one thread.
+ * Reads the lines of a text in UTF-8, with any line ends, in bounded memory. Bytes that are not valid become a lone
+ * surrogate, which no valid text has, so that the caller can refuse their line and go on. For one thread.
  */
 public final class LineReader {
 
@@ -29,22 +27,18 @@ public final class LineReader {
      *
      * @param maxLength a longer line is cut to one character more than this
      */
-    public LineReader(InputStream stream, int maxLength) throws IOException {
-        PushbackInputStream bytes = new PushbackInputStream(stream, 2);
-        byte[] first = bytes.readNBytes(2);
-        bytes.unread(first);
-        int mark = first.length < 2 ? 0 : (first[0] & 0xFF) << 8 | (first[1] & 0xFF);
-        Charset charset = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    public LineReader(InputStream stream, int maxLength) {
         this.reader = new InputStreamReader(
-                bytes,
-                charset.newDecoder()
+                stream,
+                StandardCharsets.UTF_8
+                        .newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .replaceWith(String.valueOf(Character.MIN_LOW_SURROGATE)));
         this.maxLength = maxLength;
     }
 
     /** Whether a character is white space or a byte order mark, which files that were joined have in the middle. */
-    static boolean isSpace(int character) {
+    private static boolean isSpace(int character) {
         return character == '\t' || character == 0xFEFF || Character.isSpaceChar(character);
     }
 

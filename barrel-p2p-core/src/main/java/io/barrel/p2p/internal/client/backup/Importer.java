@@ -84,8 +84,8 @@ final class Importer {
             refuse(1, "This is a backup, not an export: copy it into the store directory, and import it by file name");
         } else if (GZIP_OR_ZIP.matcher(first).lookingAt()) {
             refuse(1, "The file is compressed with gzip or zip: decompress it first");
-        } else if (first.startsWith("{\0") || first.startsWith("\0{")) {
-            refuse(1, "The file is UTF-16 without a byte order mark: save it as UTF-8");
+        } else if (first.indexOf('\0') >= 0) {
+            refuse(1, "The file is not text in UTF-8; it may be UTF-16. Save it as UTF-8");
         } else {
             for (String next = first; next != null; next = reader.next()) {
                 line = reader.number();

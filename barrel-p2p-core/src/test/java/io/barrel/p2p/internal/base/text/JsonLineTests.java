@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,9 +59,13 @@ class JsonLineTests {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [{"a":1}]           | At column 1, expected {
-            {"a":1},            | At column 8, expected the end of the line
-            {"a":"b             | At the end of the line, expected a closing quote
-            {"a":1,}            | expected the name of a field
+            {"a":1},            | At column 8, expected valid JSON
+            {"a":"b             | At the end of the line, expected valid JSON
+            {"a":1,}            | At column 8, expected valid JSON
+            {"a":1} 2           | At column 9, expected the end of the line
+            {"a":1}{"a":2}      | At column 8, expected a line end between two objects
+            {"a":"\t"}          | and a tab as
+            {"a":9223372036854775808} | a whole number
             {"a":{"b":1}}       | JSON as a value goes into a string
             {"a":1.5}           | a whole number
             {"a":1,"a":null}    | the field "a" twice
@@ -83,9 +87,42 @@ class JsonLineTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void linesAreNumberedWhateverTheirEndsAndEncoding(String charset) throws IOException {
-        assertThat(lines("\ufeff\r\n\u00e4\r\n \t\nb\rc".getBytes(Charset.forName(charset))))
+    @ValueSource(strings = {"secret", "{\"a\":secret}", "{\"a\":\"secret\\q\"}", "{\"a\":1} secret", "{\"a\":\"secret"})
+    void refusalRepeatsNoValue(String json) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> JsonLine.parse(json))
+                .withMessageNotContaining("secret")
+                .withNoCause();
+    }
+
+    @Test
+    void blanksAndMarksAroundALineAreIgnoredButCountAsColumns() {
+        assertThat(JsonLine.parse("\ufeff\u00a0{\"a\":1}\u00a0\ufeff")).hasToString("{\"a\":1}");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> JsonLine.parse("\u00a0\u00a0[]"))
+                .withMessageStartingWith("At column 3,");
+    }
+
+    @Test
+    void lineIsWrittenInAscii() {
+        assertThat(new JsonLine()
+                        .put("a", "\u00e4/\ud83d\ude00\n\u001b\"")
+                        .put("n", 1)
+                        .putTrue("b"))
+                .hasToString("{\"a\":\"\\u00e4/\\ud83d\\ude00\\n\\u001b\\\"\",\"n\":1,\"b\":true}");
+    }
+
+    @Test
+    void documentKeepsTheTextOfItsNumbersAndTakesAStringAsLongAsARequest() {
+        String large = "x".repeat(1 << 20);
+
+        assertThat(JsonLine.scalars("{\r\n\"n\": 1.10,\r\n\"s\": \"" + large + "\"}\r\n"))
+                .isEqualTo(Map.of("n", "1.10", "s", large));
+    }
+
+    @Test
+    void linesAreNumberedWhateverTheirEnds() throws IOException {
+        assertThat(lines("\ufeff\r\n\u00e4\r\n \t\nb\rc".getBytes(StandardCharsets.UTF_8)))
                 .containsExactly("2:\u00e4", "4:b", "5:c");
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.internal.base.text.JsonLine;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ final class Uploads {
 
     /** The JSON object that is the placeholder for a body. */
     static byte[] json(String key) {
-        return ("{\"" + PARAMETER + "\":\"" + key + "\"}").getBytes(StandardCharsets.UTF_8);
+        return new JsonLine().put(PARAMETER, key).toString().getBytes(StandardCharsets.UTF_8);
     }
 
     void end(String key) {

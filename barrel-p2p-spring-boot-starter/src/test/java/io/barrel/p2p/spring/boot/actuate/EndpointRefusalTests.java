@@ -36,6 +36,7 @@ class EndpointRefusalTests {
     private static final String TYPE = "Content-Type";
     private static final String JSON = "application/json";
     private static final String PUT = "{\"key\": \"k\",\r\n \"value\": 1.10}\n";
+    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @TempDir
@@ -77,6 +78,7 @@ class EndpointRefusalTests {
             send("POST", "/maps?name=m&key=k&onNode=orders@a", PUT, TYPE, JSON);
             send("POST", "/maps/m?key=url&value=v", "");
             assertThat(map.snapshot()).isEqualTo(Map.of("k", "1.10", "url", "v"));
+            assertThat(send("POST", "/maps/m", UTF_8_MARK + PUT, TYPE, JSON)).startsWith("200");
             assertThat(send("POST", "/store/export?onNode=orders@a", "")).contains("1.10");
             assertThat(send("POST", "/store/export?file=" + backup, "")).isEqualTo("200 ");
             assertThat(send("GET", "/?onNode=x", "")).isEqualTo("302 ../p2p?onNode=x");
@@ -123,6 +125,8 @@ class EndpointRefusalTests {
                         "x-ndjson",
                         "{\"key\": \"\u00e4\"}",
                         "UTF-8",
+                        "{\0}\0",
+                        "as UTF-8",
                         "{\"key\": \"k\", \"value\": 1, \"remove\": 1}",
                         "true or false")
                 .forEach((body, fix) -> assertThat(send("POST", "/maps/m", body, TYPE, JSON))

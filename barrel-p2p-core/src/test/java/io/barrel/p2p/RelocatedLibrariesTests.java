@@ -7,18 +7,24 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.security.Provider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the build keeps of Bouncy Castle. */
-class RelocatedBouncyCastleTests {
+/** What the build keeps of Bouncy Castle and Jackson. */
+class RelocatedLibrariesTests {
 
-    private static final String RELOCATED = "io.barrel.p2p.internal.shaded.bouncycastle";
+    private static final String SHADED = "io.barrel.p2p.internal.shaded";
 
-    private static final JavaClasses KEPT = new ClassFileImporter().importPackages(RELOCATED);
+    private static final JavaClasses KEPT =
+            new ClassFileImporter().importPackages(SHADED + ".bouncycastle", SHADED + ".jackson");
 
     /** The compiler checks only the classes that our sources name. */
     @Test
     void keptClassesNeedOnlyEachOtherAndTheJdk() {
-        assertThat(KEPT.contain(RELOCATED + ".math.ec.rfc8032.Ed25519")).isTrue();
+        assertThat(KEPT.contain(SHADED + ".bouncycastle.math.ec.rfc8032.Ed25519"))
+                .isTrue();
+        assertThat(KEPT.contain(SHADED + ".jackson.core.json.ReaderBasedJsonParser"))
+                .isTrue();
         assertThat(KEPT.stream()
                         .flatMap(kept -> kept.getDirectDependenciesFromSelf().stream())
                         .map(dependency -> dependency.getTargetClass().getBaseComponentType())
@@ -34,8 +40,9 @@ class RelocatedBouncyCastleTests {
         assertThat(KEPT).isNotEmpty().noneMatch(kept -> kept.isAssignableTo(Provider.class));
     }
 
-    @Test
-    void nodesOfTheTestsRunWithoutTheOriginal() {
-        assertThat(getClass().getResource("/org/bouncycastle/LICENSE.class")).isNull();
+    @ParameterizedTest
+    @ValueSource(strings = {"/org/bouncycastle/LICENSE.class", "/tools/jackson/core/JsonParser.class"})
+    void nodesOfTheTestsRunWithoutTheOriginal(String original) {
+        assertThat(getClass().getResource(original)).isNull();
     }
 }
