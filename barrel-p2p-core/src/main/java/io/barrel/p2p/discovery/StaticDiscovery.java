@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A fixed list of contacts, or a topology file: one contact per line in the forms of {@link ContactSpec}, empty lines
- * and lines that begin with {@code #} are ignored, and so is text after a blank and {@code #}. Any encoding in which
- * editors and spreadsheets save such a file works. The file is read again at each look-up. Announces nothing.
+ * and lines that begin with {@code #} are ignored, and so is text after a blank and {@code #}. The file is UTF-8,
+ * with or without a byte order mark, and is read again at each look-up. Announces nothing.
  *
  * <p>Blocks on the file and on DNS names among the contacts; one thread at a time, as every backend.
  */
@@ -74,7 +74,8 @@ public final class StaticDiscovery extends GradualDiscovery {
      * The contacts in the order written. A bad line is logged with its number, once, and ignored; so is a DNS name that
      * does not resolve.
      *
-     * @throws IOException if the file cannot be read or is too large, or if a DNS failure leaves no contact
+     * @throws IOException if the file cannot be read, is too large or is not UTF-8, or if a DNS failure leaves no
+     *     contact
      */
     @Override
     public List<Contact> contacts() throws IOException {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +128,27 @@ class NodeCertificateTests {
                 NodeCertificate.parseCertificate(certificate.certificatePem())));
         assertThat(read.fingerprint()).isEqualTo(certificate.fingerprint());
         assertThat(read.privateKey()).isEqualTo(certificate.privateKey());
+    }
+
+    @Test
+    void pemIsReadInAnyLayout() {
+        NodeCertificate certificate = generate("orders@host-1");
+        List<UnaryOperator<String>> layouts = List.of(
+                pem -> pem.replace("\n", ""),
+                pem -> pem.indent(4),
+                pem -> pem.replace("=", "\n="),
+                pem -> pem.replace("=", ""),
+                pem -> "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n" + pem);
+        for (UnaryOperator<String> layout : layouts) {
+            assertThat(NodeCertificate.parseCertificate(edited(certificate.certificatePem(), layout)))
+                    .isEqualTo(certificate.x509());
+            assertThat(NodeCertificate.parsePrivateKey(edited(certificate.privateKeyPem(), layout)))
+                    .isEqualTo(certificate.privateKey());
+        }
+    }
+
+    private static byte[] edited(byte[] pem, UnaryOperator<String> edit) {
+        return edit.apply(new String(pem, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
     }
 
     @Test

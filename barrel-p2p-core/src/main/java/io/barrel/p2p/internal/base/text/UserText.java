@@ -1,61 +1,39 @@
 package io.barrel.p2p.internal.base.text;
 
+import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
- * Reads text that people typed, saved or pasted. Editors, spreadsheets and shells may add a byte order mark, save
- * UTF-16, leave blanks, no-break spaces and line ends around a value, or put it in quotes; none of that is part of the
- * value.
+ * Reads text that people typed, saved or pasted. Editors, spreadsheets and shells may add a byte order mark, leave
+ * blanks, no-break spaces and line ends around a value, or put it in quotes; none of that is part of the value.
  */
 public final class UserText {
 
-    private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-    private static final byte[] UTF_16_LE_MARK = {(byte) 0xFF, (byte) 0xFE};
-    private static final byte[] UTF_16_BE_MARK = {(byte) 0xFE, (byte) 0xFF};
+    private static final String NOT_UTF_8 = "it is not text in UTF-8; save the file as UTF-8";
 
     private UserText() {}
 
     /**
-     * The text of a file, without a byte order mark: UTF-8; or UTF-16, recognized by its mark or by the zeros between
-     * Latin letters; or, if it is neither, ISO 8859-1, whose ASCII part is that of every code page of Windows.
+     * The text of a file in UTF-8, without a byte order mark.
+     *
+     * @throws MalformedInputException if it is not UTF-8, or has a NUL: UTF-16 without a mark can be valid UTF-8
      */
     public static String decode(byte[] bytes) {
-        if (startsWith(bytes, UTF_8_MARK)) {
-            return decode(bytes, UTF_8_MARK.length, StandardCharsets.UTF_8);
-        }
-        if (startsWith(bytes, UTF_16_LE_MARK)) {
-            return decode(bytes, UTF_16_LE_MARK.length, StandardCharsets.UTF_16LE);
-        }
-        if (startsWith(bytes, UTF_16_BE_MARK)) {
-            return decode(bytes, UTF_16_BE_MARK.length, StandardCharsets.UTF_16BE);
-        }
-        if (bytes.length >= 2 && bytes.length % 2 == 0) {
-            if (bytes[0] != 0 && bytes[1] == 0) {
-                return decode(bytes, 0, StandardCharsets.UTF_16LE);
-            }
-            if (bytes[0] == 0 && bytes[1] != 0) {
-                return decode(bytes, 0, StandardCharsets.UTF_16BE);
-            }
-        }
-        return decode(bytes, 0, StandardCharsets.UTF_8);
-    }
-
-    private static String decode(byte[] bytes, int from, Charset charset) {
+        String text;
         try {
-            return charset.newDecoder()
-                    .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
+            text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
+            throw new MalformedInputException(NOT_UTF_8, e);
         }
-    }
-
-    private static boolean startsWith(byte[] bytes, byte[] mark) {
-        return bytes.length >= mark.length && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
+        if (text.indexOf('\0') >= 0) {
+            throw new MalformedInputException(NOT_UTF_8);
+        }
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     /** The text without blanks, line ends and invisible characters at both ends. */

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.io.discovery;
 
 import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,9 +14,9 @@ public final class BoundedFile {
     private BoundedFile() {}
 
     /**
-     * The text of a file in any encoding in which editors save it.
+     * The text of a file in UTF-8.
      *
-     * @throws IOException if it cannot be read or has more than {@code maxBytes}
+     * @throws IOException if it cannot be read, has more than {@code maxBytes} or is not UTF-8
      */
     public static String read(Path file, int maxBytes, OpenOption... options) throws IOException {
         try (InputStream in = Files.newInputStream(file, options)) {
@@ -24,6 +25,8 @@ public final class BoundedFile {
                 throw new IOException(file + " has more than " + maxBytes + " bytes");
             }
             return UserText.decode(bytes);
+        } catch (MalformedInputException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

@@ -22,6 +22,7 @@ public final class PublicKeyFormats {
 
     private static final byte[] PRIVATE_DER = HexFormat.of().parseHex("302e020100300506032b657004220420");
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9A-Fa-f]{64}");
+    private static final Pattern BLANKS = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}]");
 
     private PublicKeyFormats() {}
 
@@ -50,8 +51,9 @@ public final class PublicKeyFormats {
                 || isSeedAndPublicKey(content)) {
             return ofBytes(content);
         }
-        String text = UserText.decode(content);
-        return text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c)) ? ofBytes(content) : parse(text);
+        String text = Pem.ascii(content);
+        boolean binary = text.isEmpty() || text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c));
+        return binary ? ofBytes(content) : parse(text);
     }
 
     /**
@@ -66,7 +68,7 @@ public final class PublicKeyFormats {
             }
             return ofBytes(Pem.decode(PUBLIC, text));
         }
-        String characters = Pem.withoutBlanks(UserText.value(text));
+        String characters = BLANKS.matcher(UserText.value(text)).replaceAll("");
         if (FINGERPRINT.matcher(characters).matches()) {
             throw new MalformedInputException(
                     "64 hex digits are a fingerprint; use identity.publicKey of that node's /actuator/p2p/auth");

@@ -1,7 +1,9 @@
 package io.barrel.p2p.internal.base.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -14,22 +16,29 @@ class UserTextTests {
 
     private static final String TEXT = "# Köln\r\norders@host-1:9100\r\n";
 
-    private static Stream<byte[]> savedForms() {
-        String marked = '\uFEFF' + TEXT;
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\uFEFF"})
+    void utf8IsReadWithOrWithoutAMark(String mark) {
+        assertThat(UserText.decode((mark + TEXT).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(TEXT);
+    }
+
+    private static Stream<byte[]> otherEncodings() {
         return Stream.of(
-                TEXT.getBytes(StandardCharsets.UTF_8),
-                marked.getBytes(StandardCharsets.UTF_8),
-                marked.getBytes(StandardCharsets.UTF_16LE),
-                marked.getBytes(StandardCharsets.UTF_16BE),
-                TEXT.getBytes(StandardCharsets.UTF_16LE),
-                TEXT.getBytes(StandardCharsets.UTF_16BE),
-                TEXT.getBytes(Charset.forName("windows-1252")));
+                TEXT.getBytes(Charset.forName("windows-1252")),
+                ('\uFEFF' + TEXT).getBytes(StandardCharsets.UTF_16LE),
+                ('\uFEFF' + TEXT).getBytes(StandardCharsets.UTF_16BE),
+                // These two are valid UTF-8.
+                "host-1:9100\n".getBytes(StandardCharsets.UTF_16LE),
+                "host-1:9100\n".getBytes(StandardCharsets.UTF_16BE));
     }
 
     @ParameterizedTest
-    @MethodSource("savedForms")
-    void everyFormInWhichEditorsSaveIsTheSameText(byte[] saved) {
-        assertThat(UserText.decode(saved)).isEqualTo(TEXT);
+    @MethodSource("otherEncodings")
+    void anotherEncodingIsRefusedWithTheFix(byte[] saved) {
+        assertThatExceptionOfType(MalformedInputException.class)
+                .isThrownBy(() -> UserText.decode(saved))
+                .withMessageContaining("save the file as UTF-8");
     }
 
     @Test

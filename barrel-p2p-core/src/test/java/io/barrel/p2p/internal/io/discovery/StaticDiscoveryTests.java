@@ -15,14 +15,16 @@ import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class StaticDiscoveryTests {
@@ -152,13 +154,19 @@ class StaticDiscoveryTests {
     }
 
     @Test
-    void randomBytesAreBadLines() throws IOException {
-        byte[] noise = new byte[4_096];
-        new Random(1).nextBytes(noise);
-        Files.write(file(), noise);
+    void topologyFileMayHaveAByteOrderMark() throws IOException {
+        assertThat(topology("\uFEFFa@h1\r\n# Köln\r\nh2:9101\r\n").contacts()).containsExactly(A, B);
+        assertThat(log.warnings()).isEmpty();
+    }
 
-        assertThat(new StaticDiscovery(file(), 9_100).contacts()).isEmpty();
-        assertThat(log.warnings()).isNotEmpty();
+    @ParameterizedTest
+    @CsvSource({"UTF-16, Köln", "UTF-16LE, Bonn", "UTF-16BE, Bonn", "windows-1252, Köln"})
+    void fileInAnotherEncodingIsAFailureThatNamesTheFix(Charset charset, String comment) throws IOException {
+        Files.writeString(file(), "a@h1\n# " + comment + "\n", charset);
+
+        assertThatIOException()
+                .isThrownBy(new StaticDiscovery(file(), 9_100)::contacts)
+                .withMessageContainingAll(file().toString(), "save the file as UTF-8");
     }
 
     @Test

@@ -354,6 +354,28 @@ class DataDirectoryTests {
     }
 
     @Test
+    void nameAndStateMayHaveAByteOrderMarkAndWindowsLineEndings() throws IOException {
+        Files.createDirectory(path);
+        Files.writeString(path.resolve("node.name"), "\uFEFFa@h\r\n");
+        Files.writeString(
+                path.resolve("node.state"), "\uFEFFbarrel-p2p state 1\r\nname a@h\r\nincarnation 7\r\nhlc 9\r\n");
+
+        try (DataDirectory directory = open(path)) {
+            assertThat(directory.nodeName(Optional.empty(), () -> B)).isEqualTo(A);
+            assertThat(directory.incarnation()).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void stateInUtf16IsRefusedWithTheFix() throws IOException {
+        restart(1_000);
+        Path state = path.resolve("node.state");
+        Files.writeString(state, Files.readString(state), StandardCharsets.UTF_16LE);
+
+        refused(() -> open(path), Kind.UNREADABLE_FILE, "save the file as UTF-8");
+    }
+
+    @Test
     void randomAndHugeStatesAreRefused() throws IOException {
         Files.createDirectory(path);
         Random random = new Random(3);

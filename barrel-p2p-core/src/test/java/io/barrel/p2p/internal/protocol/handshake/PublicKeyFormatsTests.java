@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +49,13 @@ class PublicKeyFormatsTests {
                 base64(der).getBytes(UTF_8),
                 ("\uFEFF \"" + base64(RAW) + "\",\r\n").getBytes(UTF_8),
                 ("\uFEFF" + base64(RAW) + "\r\n").getBytes(UTF_16LE),
+                ("\u00A0" + base64(RAW) + "\u00A0").getBytes(ISO_8859_1),
+                ("“" + base64(RAW) + "”").getBytes(UTF_8),
                 pem.getBytes(UTF_8),
+                pem.replace("\r\n", "").getBytes(UTF_8),
+                pem.replace("\r\n", " ").getBytes(UTF_8),
+                pem.replace("=", "").getBytes(UTF_8),
+                ("Köln\n" + pem + "Köln\n").getBytes(ISO_8859_1),
                 ("\uFEFF" + pem).getBytes(UTF_16BE));
     }
 
@@ -67,6 +75,29 @@ class PublicKeyFormatsTests {
 
         assertThat(store.find(NodeId.of("orders@host-1"))).map(Pin::publicKey).hasValue(KEY);
         assertThat(file).hasBinaryContent(KEY.bytes());
+    }
+
+    @Test
+    void base64MayHaveTheAlphabetOfUrls() {
+        byte[] raw = HexFormat.of().parseHex("fbff".repeat(16));
+
+        assertThat(PublicKey.ofBase64(Base64.getUrlEncoder().encodeToString(raw)))
+                .isEqualTo(PublicKey.of(raw));
+    }
+
+    @Test
+    void keyWithADamagedCharacterIsRefused() {
+        String der = base64("302a300506032b6570032100" + RAW);
+        for (String text : List.of(base64(RAW), "-----BEGIN PUBLIC KEY-----" + der + "-----END PUBLIC KEY-----")) {
+            for (int i = 0; i < text.indexOf('='); i++) {
+                for (char damage : "ä*\0".toCharArray()) {
+                    byte[] damaged = text.getBytes(UTF_8);
+                    damaged[i] = (byte) damage;
+                    assertThatExceptionOfType(MalformedInputException.class)
+                            .isThrownBy(() -> PublicKeyFormats.parse(damaged));
+                }
+            }
+        }
     }
 
     @Test

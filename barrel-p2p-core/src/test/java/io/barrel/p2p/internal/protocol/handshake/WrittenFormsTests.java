@@ -25,7 +25,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -39,14 +38,17 @@ class WrittenFormsTests {
 
     private static final NodeId NODE = NodeId.of("orders@host-1");
 
-    private static final Set<String> REFUSED_IN_PEM = Set.of("quotes", "comma behind");
-
     /** What reads something that people wrote, and says what it understood. */
     private interface Reader {
         String read(byte[] content) throws IOException;
     }
 
-    private record Format(String name, String clean, Reader reader) {}
+    private record Format(String name, String clean, Reader reader) {
+
+        boolean isKeyFile() {
+            return name.matches(".+, (PEM|Base64)");
+        }
+    }
 
     @TempDir(factory = FastTempDir.class)
     private Path directory;
@@ -158,11 +160,11 @@ class WrittenFormsTests {
     }
 
     @Test
-    void everyFormIsReadExceptQuotesAndCommasInPem() throws IOException {
+    void everyFormIsReadExceptUtf16OutsideKeyFiles() throws IOException {
         for (Format format : formats()) {
             String clean = format.reader().read(format.clean().getBytes(UTF_8));
             for (Map.Entry<String, Function<String, byte[]>> form : forms().entrySet()) {
-                boolean refused = format.name().endsWith("PEM") && REFUSED_IN_PEM.contains(form.getKey());
+                boolean refused = form.getKey().startsWith("UTF-16") && !format.isKeyFile();
 
                 assertThat(result(format, form.getValue(), clean))
                         .as("%s with %s", format.name(), form.getKey())
@@ -171,11 +173,11 @@ class WrittenFormsTests {
         }
     }
 
-    private static String result(Format format, Function<String, byte[]> form, String clean) throws IOException {
+    private static String result(Format format, Function<String, byte[]> form, String clean) {
         try {
             return format.reader().read(form.apply(format.clean())).equals(clean) ? "read" : "misread";
-        } catch (RuntimeException refused) {
-            return "refused";
+        } catch (IOException | RuntimeException refused) {
+            return refused.toString().contains("save the file as UTF-8") ? "refused" : refused.toString();
         }
     }
 }
