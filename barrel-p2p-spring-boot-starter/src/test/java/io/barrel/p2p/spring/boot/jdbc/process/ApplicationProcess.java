@@ -37,8 +37,8 @@ public final class ApplicationProcess extends ChildProcess {
             String classPath, String mainClass, Path directory, String name, List<String> properties) {
         super(
                 Command.lightJava("-Xms256m", "-Xmx256m", "-cp", classPath)
+                        .args("-Dspring.main.web-application-type=none", "-Dspring.main.banner-mode=off")
                         .args(mainClass, "--process=" + name)
-                        .args("--spring.main.web-application-type=none", "--spring.main.banner-mode=off")
                         .args(properties.stream().map("--"::concat).toList())
                         .directory(directory)
                         .interactive(),

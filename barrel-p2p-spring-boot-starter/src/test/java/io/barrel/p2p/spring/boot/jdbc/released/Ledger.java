@@ -37,7 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * so it uses only what both have.
  */
 @EnableAutoConfiguration
-@Import({Ledger.WithDatabase.class, Ledger.WithoutDatabase.class})
+@Import({Audit.class, Inbox.class, Ledger.WithDatabase.class, Ledger.WithoutDatabase.class})
 public final class Ledger implements Commands {
 
     /** The name of a map. */
@@ -87,6 +87,10 @@ public final class Ledger implements Commands {
             case "remove" -> acknowledge(remove(words.get(1), words.get(2)));
             case "pay" -> pay(words.get(1));
             case "entries" -> entries();
+            case "port" -> context.getEnvironment().getRequiredProperty("local.server.port");
+            case "subscribed" -> String.valueOf(context.getBean(Inbox.class).hasSubscribed(words.get(1)));
+            case "notify" -> context.getBean(Inbox.class).notify(words.get(1), words.get(2));
+            case "ban" -> context.getBean(Inbox.class).ban(words.get(1));
             default -> throw new IllegalArgumentException("No such command: " + words);
         };
     }

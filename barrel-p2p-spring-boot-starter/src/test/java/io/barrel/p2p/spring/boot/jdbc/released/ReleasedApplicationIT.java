@@ -3,7 +3,9 @@ package io.barrel.p2p.spring.boot.jdbc.released;
 import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
 import static io.barrel.testsupport.Timeouts.PROCESS_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 import static org.awaitility.Awaitility.await;
+import static org.springframework.web.socket.CloseStatus.POLICY_VIOLATION;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.runtime.engine.Version;
@@ -34,7 +36,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /**
  * Three processes of a {@link Ledger} are updated from the previous release to today's code and back, under writes, and
  * judged by what they acknowledged. Two restart on their data directories. The third is replaced by a node with an
- * empty disk, and stops as soon as that is ready. After a failure, the logs stay in the temporary directory.
+ * empty disk, and stops as soon as that is ready. All compete for a ShedLock lock throughout, and reach each other's STOMP clients after each step. After a failure, the logs stay in the temporary directory.
  */
 @Tag("pre-release")
 class ReleasedApplicationIT {
@@ -52,6 +54,10 @@ class ReleasedApplicationIT {
 
     private final List<String> properties = new ArrayList<>(List.of(
             "spring.application.name=ledger",
+            "spring.main.web-application-type=servlet",
+            "server.address=127.0.0.1",
+            "server.port=0",
+            "barrel.p2p.stomp.enabled=true",
             "management.endpoint.health.group.readiness.include=readinessState,p2p",
             "barrel.p2p.cookie=the cookie of old and new",
             "barrel.p2p.bind-address=127.0.0.1"));
@@ -73,6 +79,10 @@ class ReleasedApplicationIT {
         boolean isReady() {
             process.requireAlive();
             return process.hasStarted() && process.ask("readiness").equals("UP");
+        }
+
+        int port() {
+            return Integer.parseInt(process.ask("port"));
         }
 
         List<String> list(String command) {
@@ -110,6 +120,7 @@ class ReleasedApplicationIT {
                 "spring.datasource.url=" + url,
                 "barrel.p2p.jdbc.enabled=true",
                 "barrel.p2p.jdbc.initialize-schema=always",
+                "barrel.p2p.shedlock.guarantee=exclusive",
                 "barrel.p2p.discovery.backends=static"));
 
         updateAndRollBack();
@@ -147,7 +158,59 @@ class ReleasedApplicationIT {
             }
             writeOnEach();
             awaitAgreement();
+            awaitAnAuditOnEach();
+            for (Instance from : serving) {
+                serving.stream().filter(to -> !to.equals(from)).forEach(to -> assertReachesClients(from, to));
+            }
         }
+    }
+
+    /** Each instance gets the lock, and no run has ever begun before the one before it had ended. */
+    private void awaitAnAuditOnEach() {
+        int before = audits().size();
+        List<String> ends = serving.stream()
+                .map(instance -> instance.process().name() + " ends")
+                .toList();
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(audits().stream().skip(before)).containsAll(ends));
+
+        List<String> lines = audits();
+        for (int i = 0; i + 1 < lines.size(); i += 2) {
+            assertThat(lines.get(i + 1))
+                    .as("line %d of the audits", i + 2)
+                    .isEqualTo(lines.get(i).replace(" begins", " ends"));
+        }
+    }
+
+    private List<String> audits() {
+        return linesOf(directory.resolve(Audit.RECORD));
+    }
+
+    /** A message, a ban and a logout on one instance take effect on the WebSockets of another. */
+    private void assertReachesClients(Instance from, Instance to) {
+        String pair = from.process().name() + ".to." + to.process().name() + "." + started.size();
+        Browser banned = open(from, to, "banned." + pair);
+        Browser leaving = open(from, to, "leaving." + pair);
+
+        from.process().ask("notify " + banned.user + " goodbye");
+        assertThat(banned.message).as(pair).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo("goodbye");
+
+        assertThat(from.process().ask("ban " + banned.user)).as(pair).isEqualTo("1 closed, [] unconfirmed");
+        assertThat(banned.closed).as(pair).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(POLICY_VIOLATION.getCode());
+        assertThat(leaving.closed).as(pair).isNotDone();
+
+        assertThat(leaving.logOut(from.port()))
+                .as(pair)
+                .succeedsWithin(LONG_AWAIT_TIMEOUT)
+                .isEqualTo(200);
+        assertThat(leaving.closed).as(pair).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(POLICY_VIOLATION.getCode());
+    }
+
+    private static Browser open(Instance from, Instance to, String user) {
+        Browser browser = new Browser(to.port(), user);
+        await().atMost(LONG_AWAIT_TIMEOUT)
+                .until(() -> from.process().ask("subscribed " + user).equals("true"));
+        return browser;
     }
 
     private Instance start(String node, boolean released, int minimumPeers) {
