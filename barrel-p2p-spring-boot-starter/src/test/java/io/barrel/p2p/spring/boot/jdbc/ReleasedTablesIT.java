@@ -247,6 +247,7 @@ class ReleasedTablesIT {
     @ParameterizedClass(name = "{0}")
     @CsvFileSource(resources = "/released/dumps.csv")
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    @SuppressWarnings("NullAway.Init") // JUnit sets the fields for each dump
     class WithAnEmptyDisk {
 
         @Parameter(0)
