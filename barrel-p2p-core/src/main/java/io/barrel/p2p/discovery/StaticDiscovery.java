@@ -1,5 +1,6 @@
 package io.barrel.p2p.discovery;
 
+import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.base.text.UserText;
@@ -52,9 +53,20 @@ public final class StaticDiscovery extends GradualDiscovery {
      *
      * @param topology at most 64 KiB and 1,024 lines
      * @param defaultPort as for {@link ContactSpec#parse}
+     * @throws InvalidConfigurationException if the file exists already and is not UTF-8: without its seed nodes, the
+     *     node would start a cluster of its own
      */
     public StaticDiscovery(Path topology, int defaultPort) {
         this(List.of(), topology, defaultPort, ContactResolver.ofThisHost());
+        try {
+            lines(topology);
+        } catch (IOException e) {
+            if (e.getCause() instanceof MalformedInputException notUtf8) {
+                throw new InvalidConfigurationException(
+                        "discovery.static.file", topology, "cannot be read: " + notUtf8.getMessage(), e);
+            }
+            LOG.debug("The topology file cannot be read yet", e);
+        }
     }
 
     StaticDiscovery(
@@ -125,12 +137,12 @@ public final class StaticDiscovery extends GradualDiscovery {
     private List<ContactSpec> specs() throws IOException {
         List<ContactSpec> specs = new ArrayList<>(contacts);
         if (topology != null) {
-            specs.addAll(read(topology));
+            specs.addAll(parse(topology, lines(topology)));
         }
         return specs;
     }
 
-    private List<ContactSpec> read(Path file) throws IOException {
+    private static List<String> lines(Path file) throws IOException {
         BasicFileAttributes attributes;
         try {
             attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -145,7 +157,7 @@ public final class StaticDiscovery extends GradualDiscovery {
         if (lines.size() > MAX_LINES) {
             throw new IOException("topology file " + file + " has more than " + MAX_LINES + " lines");
         }
-        return parse(file, lines);
+        return lines;
     }
 
     private List<ContactSpec> parse(Path file, List<String> lines) {

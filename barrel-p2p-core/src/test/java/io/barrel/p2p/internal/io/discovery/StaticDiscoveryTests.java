@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.io.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -10,6 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.discovery.StaticDiscovery;
+import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -162,10 +164,14 @@ class StaticDiscoveryTests {
     @ParameterizedTest
     @CsvSource({"UTF-16, Köln", "UTF-16LE, Bonn", "UTF-16BE, Bonn", "windows-1252, Köln"})
     void fileInAnotherEncodingIsAFailureThatNamesTheFix(Charset charset, String comment) throws IOException {
+        StaticDiscovery running = new StaticDiscovery(file(), 9_100);
         Files.writeString(file(), "a@h1\n# " + comment + "\n", charset);
 
+        assertThatThrownBy(() -> new StaticDiscovery(file(), 9_100))
+                .isInstanceOf(InvalidConfigurationException.class)
+                .hasMessageContainingAll("discovery.static.file", "save the file as UTF-8");
         assertThatIOException()
-                .isThrownBy(new StaticDiscovery(file(), 9_100)::contacts)
+                .isThrownBy(running::contacts)
                 .withMessageContainingAll(file().toString(), "save the file as UTF-8");
     }
 
