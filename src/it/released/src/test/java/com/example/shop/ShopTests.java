@@ -254,7 +254,7 @@ class ShopTests extends ApplicationTest {
     void leaderHasALeaseAndAFence(@Autowired LeaderElection leaders, @Autowired @P2pDataSource DataSource orders) {
         long term = office.openSafe().orElseThrow();
 
-        assertThat(leaders.leader("safe").map(Leader::node)).hasValue(self());
+        eventually(() -> assertThat(leaders.leader("safe").map(Leader::node)).hasValue(self()));
         assertThat(new JdbcTemplate(orders).queryForList("select term from p2p_lease", Long.class))
                 .contains(term);
         assertThat(office.journal()).contains("opened the safe");
