@@ -55,7 +55,7 @@ final class DeclaredExceptions {
                             .advise(
                                     type,
                                     "A service declares " + type.getName()
-                                            + ", but its callers cannot create it with its state, and then get a more general exception.",
+                                            + ", but no constructor fits its data, so callers may get a more general exception.",
                                     factory.advice());
                 }
             } catch (RuntimeException | LinkageError e) {

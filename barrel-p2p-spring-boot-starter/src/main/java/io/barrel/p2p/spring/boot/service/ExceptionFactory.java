@@ -32,13 +32,20 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that
- * uses most of it. A parameter gets the property of the same name, the message, or the cause. The last resort is
- * {@link MessageConstructors}. An exception counts only if it has the {@link InheritedState} of the original.
+ * uses most of it. A parameter gets the property or inherited value of the same name, the message, or the cause. The
+ * last resort is {@link MessageConstructors}. The result must have the {@link InheritedState} of the original.
  */
 final class ExceptionFactory {
 
     private static final Logger logger = LoggerFactory.getLogger(P2pClients.class);
     private static final ByteBuffer NULL = ByteBuffer.wrap("null".getBytes(StandardCharsets.US_ASCII));
+
+    /** The names of parameters, which the JDK's classes lack, by the package and the types of a constructor. */
+    private static final Map<List<?>, List<String>> JDK_PARAMETERS = Map.of(
+            List.of("java.sql", List.of(String.class, String.class, int.class)),
+            List.of("message", "sqlState", "errorCode"),
+            List.of("java.nio.file", List.of(String.class, String.class, String.class)),
+            List.of("file", "otherFile", "reason"));
 
     private final Class<?> type;
     private final JacksonPayloadConverter values;
@@ -63,7 +70,9 @@ final class ExceptionFactory {
     @Nullable
     Throwable create(ExceptionEnvelope envelope, Throwable cause) {
         return creators()
-                .flatMap(creator -> Stream.of(candidateFor(creator, envelope, cause), withSqlState(creator, envelope)))
+                .flatMap(creator -> Stream.of(Map.<String, String>of(), envelope.inherited())
+                        .distinct()
+                        .map(inherited -> candidateFor(creator, envelope, inherited, cause)))
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparingInt(Candidate::sentCount).reversed())
                 .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
@@ -81,13 +90,13 @@ final class ExceptionFactory {
     /** Whether a creator fits, though it may yet build another message or state. No code of the class runs. */
     boolean canCreate() {
         return (MessageConstructors.exists(type) && !InheritedState.existsIn(type))
-                || creators().anyMatch(creator -> fits(creator) || takesSqlState(creator));
+                || creators().anyMatch(this::fits);
     }
 
     /** Says which constructor lets callers create the class. */
     String advice() {
         List<String> parameters = new ArrayList<>(List.of("String message"));
-        if (SQLException.class.isAssignableFrom(type) && properties.isEmpty()) {
+        if (SQLException.class.isAssignableFrom(type)) {
             parameters.addAll(List.of("String sqlState", "int errorCode"));
         }
         properties.forEach(
@@ -98,27 +107,10 @@ final class ExceptionFactory {
                         + "), with a further parameter and a field with a public getter for each other value that it needs.";
     }
 
-    /** Recognizes the constructor by its types, because the JDK's classes do not name their parameters. */
-    private boolean takesSqlState(Executable creator) {
-        return SQLException.class.isAssignableFrom(type)
-                && properties.isEmpty()
-                && List.of(creator.getParameterTypes()).equals(List.of(String.class, String.class, int.class));
-    }
-
-    private @Nullable Candidate withSqlState(Executable creator, ExceptionEnvelope envelope) {
-        String state = envelope.inherited().get("getSQLState");
-        String code = envelope.inherited().get("getErrorCode");
-        if (state == null || code == null || !takesSqlState(creator)) {
-            return null;
-        }
-        List<@Nullable Object> arguments =
-                Arrays.asList(envelope.message(), state.isEmpty() ? null : state, Integer.valueOf(code));
-        return new Candidate(creator, arguments, 1, true);
-    }
-
     private boolean fits(Executable creator) {
         List<Class<?>> others = Stream.of(creator.getParameters())
                 .filter(parameter -> !properties.containsKey(name(parameter)))
+                .filter(parameter -> !InheritedState.offers(type, name(parameter), parameter.getType()))
                 .<Class<?>>map(Parameter::getType)
                 .filter(other -> !other.isAssignableFrom(RemoteErrorException.class))
                 .toList();
@@ -126,6 +118,12 @@ final class ExceptionFactory {
     }
 
     private static String name(Parameter parameter) {
+        Executable creator = parameter.getDeclaringExecutable();
+        List<String> names = JDK_PARAMETERS.get(
+                List.of(creator.getDeclaringClass().getPackageName(), List.of(creator.getParameterTypes())));
+        if (names != null) {
+            return names.get(List.of(creator.getParameters()).indexOf(parameter));
+        }
         String given = ExceptionProperty.name(parameter);
         return given.isEmpty() ? parameter.getName() : given;
     }
@@ -144,7 +142,8 @@ final class ExceptionFactory {
         return (marked.isEmpty() ? all : marked).stream();
     }
 
-    private @Nullable Candidate candidateFor(Executable creator, ExceptionEnvelope envelope, Throwable cause) {
+    private @Nullable Candidate candidateFor(
+            Executable creator, ExceptionEnvelope envelope, Map<String, String> inherited, Throwable cause) {
         Parameter[] parameters = creator.getParameters();
         @Nullable Object[] arguments = new Object[parameters.length];
         int sent = 0;
@@ -153,10 +152,13 @@ final class ExceptionFactory {
             Parameter parameter = parameters[i];
             String name = name(parameter);
             ByteBuffer value = envelope.properties().get(name);
+            String text = inherited.get(InheritedState.key(name));
             if (value != null || properties.containsKey(name)) {
                 // A property that the other node does not have is null, zero or false, as in any payload.
                 arguments[i] = read(value, parameter.getParameterizedType());
                 sent += value == null ? 0 : 1;
+            } else if (text != null && InheritedState.offers(type, name, parameter.getType())) {
+                arguments[i] = InheritedState.argument(text, parameter.getType());
             } else if (parameter.getType().isInstance(cause)) {
                 arguments[i] = cause;
             } else if (parameter.getType() == String.class && !guessed) {

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,8 +24,10 @@ final class InheritedState {
 
     private static final Logger logger = LoggerFactory.getLogger(P2pService.class);
 
-    /** A longer text, such as the body of a response, counts by its hash code. */
-    private static final int MAX_TEXT = 64;
+    /** A longer text, such as the body of a response, is replaced by {@link #HASH} and its hash code. */
+    private static final int MAX_TEXT = 256;
+
+    private static final String HASH = "#";
 
     private InheritedState() {}
 
@@ -33,8 +36,8 @@ final class InheritedState {
     }
 
     /**
-     * The values of the public fields and getters as texts, by name; null is the empty text. An object such as the
-     * response of a JAX-RS exception counts by its primitive properties, and is left out if it is null or the cause.
+     * The values of the public fields and getters as texts, by {@link #key}; null is the empty text. An object such as
+     * the response of a JAX-RS exception counts by its primitive properties, unless it is null or the cause.
      */
     static Map<String, String> of(Throwable exception) {
         Map<String, String> state = new TreeMap<>();
@@ -42,17 +45,39 @@ final class InheritedState {
             try {
                 for (Field field : owner.getFields()) {
                     if (!Modifier.isStatic(field.getModifiers())) {
-                        add(state, field.getName(), field.getType(), field.get(exception), exception);
+                        add(state, key(field.getName()), field.getType(), field.get(exception), exception);
                     }
                 }
                 for (Method getter : getters(owner)) {
-                    add(state, getter.getName(), getter.getReturnType(), getter.invoke(exception), exception);
+                    add(state, key(getter.getName()), getter.getReturnType(), getter.invoke(exception), exception);
                 }
             } catch (ReflectiveOperationException e) {
                 logger.debug("The state of {} cannot be read", owner.getName(), e);
             }
         }
         return state;
+    }
+
+    /** The same for a field, its getter and a parameter, such as {@code getSQLState} and {@code sqlState}. */
+    static String key(String name) {
+        return name.replaceFirst("^(get|is)(?=[A-Z])", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether a class inherits a text or an {@code int} of that name, which a parameter of that type can take. */
+    static boolean offers(Class<?> exception, String name, Class<?> type) {
+        return (type == String.class || type == int.class)
+                && owners(exception)
+                        .flatMap(owner -> getters(owner).stream())
+                        .anyMatch(getter -> getter.getReturnType() == type
+                                && key(getter.getName()).equals(key(name)));
+    }
+
+    /** The argument for a parameter that {@link #offers} accepts. */
+    static @Nullable Object argument(String text, Class<?> type) {
+        if (type == int.class) {
+            return Integer.valueOf(text);
+        }
+        return text.isEmpty() || text.startsWith(HASH) ? null : text;
     }
 
     /** Whether an exception has the values of the original, as far as both have them. */
@@ -98,12 +123,14 @@ final class InheritedState {
             Map<String, String> state, String name, Class<?> declared, @Nullable Object value, Throwable exception)
             throws ReflectiveOperationException {
         if (BeanUtils.isSimpleValueType(value == null ? declared : value.getClass())) {
-            String text = Objects.toString(value, "");
-            state.put(name, text.length() > MAX_TEXT ? "#" + text.hashCode() : text);
+            // Spring's message codes contain the name of the class, and the caller may create a superclass.
+            String text =
+                    Objects.toString(value, "").replace(exception.getClass().getName(), "");
+            state.put(name, text.length() > MAX_TEXT ? HASH + text.hashCode() : text);
         } else if (value != null && value != exception.getCause()) {
             for (Method getter : getters(declared)) {
                 if (getter.getReturnType().isPrimitive()) {
-                    state.put(name + "." + getter.getName(), String.valueOf(getter.invoke(value)));
+                    state.put(name + "." + key(getter.getName()), String.valueOf(getter.invoke(value)));
                 }
             }
         }
@@ -112,6 +139,7 @@ final class InheritedState {
     private static List<Method> getters(Class<?> type) {
         return Stream.of(type.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0)
+                .filter(method -> !method.getName().equals("getMessage"))
                 .filter(method -> method.getName().matches("(get|is|has)[A-Z].*"))
                 .toList();
     }

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientException;
 import java.util.HashSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.naming.NamingException;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.core.userdetails.UsernameNotFoundException;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Declared exceptions whose only fields are those of a library. */
@@ -44,7 +50,7 @@ class InheritedStateTests {
         void book()
                 throws RetryException, RejectedException, CutOffException, BarredException, NoOrderException,
                         LookupException, NoInvoiceException, ConflictException, NoSuchFileException,
-                        SQLTimeoutException;
+                        SQLTimeoutException, UsernameNotFoundException, ApiException, OutOfStockException;
     }
 
     static class RetryException extends SQLTransientException {
@@ -112,6 +118,36 @@ class InheritedStateTests {
         }
     }
 
+    static class ApiException extends ResponseStatusException {
+
+        public final int status;
+        public final String text;
+
+        ApiException(int status, String text) {
+            super(HttpStatusCode.valueOf(status), text);
+            this.status = status;
+            this.text = text;
+        }
+    }
+
+    static class NoCustomerException extends ApiException {
+
+        NoCustomerException(long id) {
+            super(404, "no customer " + id);
+        }
+    }
+
+    static class OutOfStockException extends ErrorResponseException {
+
+        public final String item;
+
+        OutOfStockException(String item) {
+            super(HttpStatus.CONFLICT);
+            this.item = item;
+            getBody().setProperty("trace", UUID.randomUUID());
+        }
+    }
+
     static class RejectedForGoodException extends RejectedException {
 
         final Thread unsent = Thread.currentThread();
@@ -158,8 +194,7 @@ class InheritedStateTests {
                 new CutOffException(512),
                 barred,
                 new NoOrderException(409),
-                new NoInvoiceException(7),
-                new NoSuchFileException("a.pdf", "b.pdf", "archived"),
+                UsernameNotFoundException.fromUsername("a".repeat(300)),
                 new RejectedForGoodException(5));
     }
 
@@ -187,6 +222,36 @@ class InheritedStateTests {
                 .hasMessage(thrown.getMessage())
                 .extracting("SQLState", "errorCode")
                 .containsExactly(thrown.getSQLState(), thrown.getErrorCode());
+    }
+
+    @Test
+    void exceptionOfALibraryArrivesWithTheTextsThatItsConstructorTakes() {
+        assertThat(send(new NoSuchFileException("a.pdf", "b.pdf", "archived")))
+                .isExactlyInstanceOf(NoSuchFileException.class)
+                .extracting("file", "otherFile", "reason")
+                .containsExactly("a.pdf", "b.pdf", "archived");
+        assertThat(send(UsernameNotFoundException.fromUsername("ann")))
+                .isExactlyInstanceOf(UsernameNotFoundException.class)
+                .hasFieldOrPropertyWithValue("name", "ann");
+    }
+
+    @Test
+    void subclassWithoutAConstructorArrivesAsTheClassOfTheLibrary() {
+        assertThat(send(new NoInvoiceException(7)))
+                .isExactlyInstanceOf(NoSuchFileException.class)
+                .hasFieldOrPropertyWithValue("reason", "archived");
+    }
+
+    @Test
+    void nameOfTheClassInAMessageCodeDoesNotRuleOutTheSuperclass() {
+        assertThat(send(new NoCustomerException(7)))
+                .isExactlyInstanceOf(ApiException.class)
+                .hasFieldOrPropertyWithValue("statusCode", HttpStatus.NOT_FOUND);
+    }
+
+    @Test
+    void messageThatDiffersEachTimeIsNoInheritedState() {
+        assertThat(send(new OutOfStockException("tea"))).isExactlyInstanceOf(OutOfStockException.class);
     }
 
     @Test
