@@ -90,6 +90,18 @@ class P2pJdbcAutoConfigurationTests {
     }
 
     @Test
+    void databaseDoesNotNeedTheAutoConfigurationOfTheCapabilities() {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(P2pAutoConfiguration.class, P2pJdbcAutoConfiguration.class))
+                .withPropertyValues(
+                        "barrel.p2p.bind-address=127.0.0.1",
+                        "barrel.p2p.data-dir=" + directory.resolve("node"),
+                        "barrel.p2p.jdbc.enabled=true")
+                .withBean(DataSource.class, () -> memory)
+                .run(context -> assertThat(context).hasBean("p2pLeaseArbiter"));
+    }
+
+    @Test
     void nothingHappensWithoutTheSwitchOrWithoutANode() {
         DataSource untouched = mock();
 
