@@ -53,7 +53,7 @@ public final class PublicKeyFormats {
         }
         String text = Pem.ascii(content);
         boolean binary = text.isEmpty() || text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c));
-        return binary ? ofBytes(content) : parse(text);
+        return binary && !text.contains("-----BEGIN ") ? ofBytes(content) : parse(text);
     }
 
     /**

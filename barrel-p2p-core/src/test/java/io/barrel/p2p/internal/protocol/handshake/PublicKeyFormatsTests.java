@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -55,6 +56,7 @@ class PublicKeyFormatsTests {
                 pem.replace("\r\n", "").getBytes(UTF_8),
                 pem.replace("\r\n", " ").getBytes(UTF_8),
                 pem.replace("=", "").getBytes(UTF_8),
+                ("Jörg’s node – office\n" + pem).getBytes(UTF_16),
                 ("Köln\n" + pem + "Köln\n").getBytes(ISO_8859_1),
                 ("\uFEFF" + pem).getBytes(UTF_16BE));
     }
