@@ -251,7 +251,7 @@ class NamesTests extends ApplicationTest {
         post("store/export", Map.of("save", true, "marks", true, "removals", true));
     }
 
-    /** Leaves a job that has failed, runs and is paused, and a reminder that has failed, one that recurs and one that runs. */
+    /** Leaves a job that has failed, runs and is paused, and reminders that have failed, recur and run. */
     private void operateOnWork() {
         office.openSafe();
         eventually(

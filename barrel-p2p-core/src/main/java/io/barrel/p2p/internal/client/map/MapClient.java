@@ -160,7 +160,6 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // also implements putEphemeral
     public CompletionStage<Void> putEphemeral(K key, V value) {
         return put(key, value, 0, true);
     }

@@ -223,7 +223,6 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // also implements fireNow
     public CompletionStage<Boolean> fireNow(String topic, String name) {
         ReminderNames.check(topic, name);
         String what = "fire the reminder " + name;

@@ -25,8 +25,8 @@ import org.springframework.asm.Opcodes;
 import org.springframework.util.StringUtils;
 
 /**
- * What programs compiled against the last release have taken from it, and japicmp does not compare: values of constants, which
- * the compiler copies, and where an annotation may stand and which attributes it needs.
+ * What programs compiled against the last release have taken from it, and japicmp does not compare: values of
+ * constants, which the compiler copies, and where an annotation may stand and which attributes it needs.
  */
 class ReleasedApiTests {
 
@@ -71,7 +71,10 @@ class ReleasedApiTests {
         }
     }
 
-    /** Of all classes it visits: what each gives to a program, and what it needs from it. A fact begins with the name that the list of removals would have. */
+    /**
+     * Of all classes it visits: what each gives to a program, and what it needs from it. A fact begins with the name
+     * that the list of removals would have.
+     */
     private static final class Facts extends ClassVisitor {
 
         final Set<String> given = new TreeSet<>();

@@ -12,7 +12,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A task of the {@link Ledger} that takes longer than its delay, so that runs overlap unless its lock excludes them. */
+/** A task of the {@link Ledger} that takes longer than its delay, so runs overlap unless its lock excludes them. */
 @EnableScheduling
 @EnableSchedulerLock(defaultLockAtMostFor = "10m")
 class Audit {

@@ -36,7 +36,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /**
  * Three processes of a {@link Ledger} are updated from the previous release to today's code and back, under writes, and
  * judged by what they acknowledged. Two restart on their data directories. The third is replaced by a node with an
- * empty disk, and stops as soon as that is ready. All compete for a ShedLock lock throughout, and reach each other's STOMP clients after each step. After a failure, the logs stay in the temporary directory.
+ * empty disk, and stops as soon as that is ready. All compete for a ShedLock lock throughout, and reach each other's
+ * STOMP clients after each step. After a failure, the logs stay in the temporary directory.
  */
 @Tag("pre-release")
 class ReleasedApplicationIT {
