@@ -355,7 +355,7 @@ class StoreIdentityTests {
 
         assertThat(content(first)).containsKey("branch").doesNotContainKey("main");
         assertThat(incidents(first)).isEmpty();
-        assertThat(log.warnings()).isEmpty();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -369,7 +369,7 @@ class StoreIdentityTests {
         cluster.nodes.advance(Duration.ofSeconds(11));
 
         assertThat(content(first)).containsOnlyKeys("main");
-        assertThat(log.warnings()).isEmpty();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -406,7 +406,7 @@ class StoreIdentityTests {
         switchTo(empty);
 
         assertThat(content(first)).containsOnlyKeys("a", "b");
-        assertThat(log.warnings())
+        assertThat(warnings())
                 .singleElement()
                 .asString()
                 .contains(
@@ -503,5 +503,12 @@ class StoreIdentityTests {
 
     private void write(List<SharedRow> rows) {
         database.of(0).write(StoreIdentity.STATE, rows, new SharedStore.SkewLimit(0, 0));
+    }
+
+    /** Without those about the first node, which stays a seed node after it was replaced. */
+    private List<String> warnings() {
+        return log.warnings().stream()
+                .filter(line -> !line.startsWith("Problem not_joined"))
+                .toList();
     }
 }
