@@ -86,7 +86,8 @@ class RunLimitTests {
             assertThat(nodes.runs).isEmpty();
             assertThat(problems.current())
                     .allMatch(problem -> problem.code() == ProblemCode.RUNS_DELAYED)
-                    .anyMatch(problem -> problem.cause().startsWith("The reminder urgent was skipped"))
+                    .anyMatch(problem ->
+                            problem.cause().startsWith("A reminder of the topic " + problem.subject() + " was skipped"))
                     .extracting(Problem::subject)
                     .containsExactlyInAnyOrder("job", "topic");
         }

@@ -61,9 +61,8 @@ final class DeferredReminderCalls {
                         : CompletableFuture.completedFuture(true))
                 .thenApply(isSynchronized -> {
                     if (!isSynchronized) {
-                        throw new IllegalStateException(
-                                "Cannot schedule the repeating reminder " + name + " of the topic " + topic
-                                        + ": this node has not read the database yet; try again later");
+                        throw new IllegalStateException("Cannot schedule a repeating reminder of the topic " + topic
+                                + ": this node has not read the database yet; try again later");
                     }
                     return call.get();
                 });

@@ -59,8 +59,13 @@ public final class PreparedReminders {
     public record Change(
             String topic, String name, @Nullable Reminder reminder) {
 
-        /** The change as messages name it. */
+        /** The change as exceptions and problems name it. They omit the name, which not every reader may see. */
         public String what() {
+            return (reminder == null ? "cancel" : "schedule") + " a reminder of the topic " + topic;
+        }
+
+        /** The change as the log names it. */
+        public String forLog() {
             return (reminder == null ? "cancel" : "schedule") + " the reminder " + name + " of the topic " + topic;
         }
     }
@@ -115,9 +120,6 @@ public final class PreparedReminders {
     /** Reports a change that has failed after its commit. */
     public void onFailed(Change change, String message, Throwable cause) {
         failures.callFailed(Kind.REMINDER, change.topic(), new IllegalStateException(message, cause));
-        if (running.get().isEmpty()) {
-            notRunning.warn(change.what(), message);
-        }
     }
 
     private void check(ClaimPort node, Change change, JobState state) {

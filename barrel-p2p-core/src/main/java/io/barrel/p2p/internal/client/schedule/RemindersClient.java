@@ -138,8 +138,8 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     private CompletionStage<Void> scheduleNow(String topic, String name, Reminder reminder) {
-        String what = "schedule the reminder " + name;
-        return change(what, topic, node -> {
+        String what = "schedule a reminder";
+        return change(what, topic, name, node -> {
                     JobState state = reminder.state(node.wallMillis());
                     return pending.add(topic, name, state, node.submit(new ReminderCommand.Set(topic, name, state)));
                 })
@@ -184,11 +184,12 @@ public final class RemindersClient implements Reminders, Capability {
 
     private CompletionStage<Cancelled> cancelNow(String topic, String name) {
         JobState before = state(topic, name);
-        String what = "cancel the reminder " + name;
+        String what = "cancel a reminder";
         boolean[] conclusive = {true};
         return change(
                         what,
                         topic,
+                        name,
                         node -> pending.add(topic, name, JobState.CANCELLED, cancel(node, topic, name, conclusive)))
                 .thenApply(answer -> {
                     if (answer.outcome() != CommandResult.Outcome.DONE) {
@@ -225,11 +226,12 @@ public final class RemindersClient implements Reminders, Capability {
     @Override
     public CompletionStage<Boolean> fireNow(String topic, String name) {
         ReminderNames.check(topic, name);
-        String what = "fire the reminder " + name;
+        String what = "fire a reminder";
         ReminderCommand fireNow = new ReminderCommand.FireNow(topic, name);
         return change(
                         what,
                         topic,
+                        name,
                         node -> canAnswer(node, topic, name)
                                 ? node.submit(fireNow)
                                 : node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
@@ -245,18 +247,23 @@ public final class RemindersClient implements Reminders, Capability {
     @Override
     public CompletionStage<Void> interrupt(String topic, String name) {
         ReminderNames.check(topic, name);
-        String what = "interrupt the handler of the reminder " + name;
-        return change(what, topic, node -> node.submit(new ReminderCommand.Interrupt(topic, name)))
+        String what = "interrupt the handler of a reminder";
+        return change(what, topic, name, node -> node.submit(new ReminderCommand.Interrupt(topic, name)))
                 .thenAccept(answer -> JobOperationException.check(answer, what));
     }
 
-    /** Completes with the answer to a command, once what it has changed is on disk. */
+    /**
+     * Completes with the answer to a command, once what it has changed is on disk.
+     *
+     * @param what omits the reminder's name, because problems and the errors of jobs show a failure to every viewer
+     */
     private CompletableFuture<CommandResult> change(
-            String what, String topic, Function<ClaimPort, CompletableFuture<CommandResult>> command) {
+            String what, String topic, String name, Function<ClaimPort, CompletableFuture<CommandResult>> command) {
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
+            notRunning.warn(what + " (" + name + ") of the topic " + topic, notRunning.reason());
             return CompletableFuture.failedFuture(
-                    new IllegalStateException(notRunning.warnAndMessage(what + " of the topic " + topic)));
+                    new IllegalStateException(notRunning.message(what + " of the topic " + topic)));
         }
         return command.apply(node).thenCompose(answer -> {
             if (answer.outcome() == CommandResult.Outcome.FULL) {

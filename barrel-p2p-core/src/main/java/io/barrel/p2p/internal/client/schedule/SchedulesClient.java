@@ -266,7 +266,7 @@ public final class SchedulesClient implements Schedules, Capability {
 
     private static void report(RunSkipped run, Problems problems) {
         String subject = run.isJob() ? run.name() : run.topic();
-        String latest = (run.isJob() ? "A tick of the job " : "The reminder ") + LogSafeText.of(run.name());
+        String latest = (run.isJob() ? "A tick of the job " : "A reminder of the topic ") + LogSafeText.of(subject);
         String cause = latest + " was skipped while it waited for other exactlyOnce runs to end.";
         problems.record(ProblemCode.RUNS_DELAYED.warning(subject, cause, RunLimit.FIX));
     }

@@ -49,7 +49,7 @@ final class TopicHandler {
         }
         Problem problem = ProblemCode.DATA_UNREADABLE.warning(
                 "topic:" + topic,
-                "The recurrence of the reminder " + failed.reminder() + " fails, so it does not fire on this node: "
+                "The recurrence " + failed.recurrence() + " fails, so a reminder does not fire on this node: "
                         + failed.failure(),
                 "Deploy code that reads this recurrence, or cancel the reminder. Other nodes take over if they can.");
         return Stream.of(problem.causedBy(failed.failure()));

@@ -49,7 +49,7 @@ class RemindersClientTests {
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(IllegalStateException.class)
-                .withMessageContaining("the reminder a");
+                .withMessageContaining("schedule a reminder");
     }
 
     /** Nobody repeats them: the reminder would count as running until the node stops. */

@@ -5,22 +5,22 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.OperationFilter;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.jmx.JmxOperation;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** The beans of the endpoint, over HTTP and JMX. */
 @Configuration(proxyBeanMethods = false)
@@ -58,8 +58,29 @@ public final class EndpointConfiguration {
         return new ProblemContributor(node, readiness);
     }
 
-    private static Access access(@Nullable EndpointAccessResolver resolver) {
-        return resolver == null ? Access.READ_ONLY : resolver.accessFor(P2pEndpoint.ID, Access.READ_ONLY);
+    @Bean
+    @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
+    EndpointAccess p2pEndpointAccess(Environment environment, ObjectProvider<EndpointAccessResolver> resolver) {
+        return EndpointAccess.of(environment, resolver.getIfAvailable());
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
+    OperationFilter<WebOperation> p2pWebOperationFilter(EndpointAccess access) {
+        return access.filter();
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
+    OperationFilter<JmxOperation> p2pJmxOperationFilter(EndpointAccess access) {
+        return access.filter();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    WriteStamps p2pWriteStamps() {
+        return new WriteStamps();
     }
 
     @Bean
@@ -72,9 +93,8 @@ public final class EndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
-    P2pEndpoint p2pEndpoint(
-            BarrelP2p node, EndpointOperations operations, ObjectProvider<EndpointAccessResolver> resolver) {
-        return new P2pEndpoint(node, operations, access(resolver.getIfAvailable()));
+    P2pEndpoint p2pEndpoint(BarrelP2p node, EndpointOperations operations, EndpointAccess access) {
+        return new P2pEndpoint(node, operations, access.granted());
     }
 
     @Bean
@@ -91,10 +111,12 @@ public final class EndpointConfiguration {
     P2pEndpointWebExtension p2pEndpointWebExtension(
             P2pEndpoint endpoint,
             EndpointOperations operations,
+            EndpointAccess access,
             OperatorRoles operators,
+            WriteStamps stamps,
             P2pConsole console,
             TargetNode target) {
-        return new P2pEndpointWebExtension(endpoint, operations, operators, console, target);
+        return new P2pEndpointWebExtension(endpoint, operations, access, operators, stamps, console, target);
     }
 
     @Bean
@@ -108,8 +130,8 @@ public final class EndpointConfiguration {
     @ConditionalOnMissingBean
     @ConditionalOnClass(name = "org.springframework.http.MediaType")
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
-    RequestRules p2pRequestRules(TargetNode target, ObjectProvider<EndpointAccessResolver> resolver) {
-        return new RequestRules(target, access(resolver.getIfAvailable()));
+    RequestRules p2pRequestRules(TargetNode target, EndpointAccess access) {
+        return new RequestRules(target, access.granted());
     }
 
     @Bean
@@ -124,8 +146,9 @@ public final class EndpointConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.JMX)
     static JmxOperations p2pJmxOperations(
             ObjectProvider<EndpointOperations> operations,
+            ObjectProvider<EndpointAccess> access,
             ObjectProvider<OperationFilter<JmxOperation>> filters,
             ObjectProvider<OperationInvokerAdvisor> advisors) {
-        return new JmxOperations(operations::getObject, filters, advisors);
+        return new JmxOperations(operations::getObject, access::getObject, filters, advisors);
     }
 }

@@ -7,8 +7,8 @@ import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -26,9 +26,11 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
     static final int CAPACITY = 200;
 
     private final Clock clock;
-    private final Deque<EventsDescriptor.Event> newestFirst = new ArrayDeque<>(CAPACITY);
+    private final Deque<Entry> newestFirst = new ArrayDeque<>(CAPACITY);
     private final Subscription subscription;
     private long total;
+
+    private record Entry(long sequence, Instant at, NodeEvent event) {}
 
     /** Starts to record the events of a node. */
     EventHistory(BarrelP2p node) {
@@ -43,12 +45,17 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
 
     @Override
     public void contribute(EndpointOperations endpoint) {
-        endpoint.section("events", this::events);
+        endpoint.sectionByCaller("events", call -> events(call.seesData()));
     }
 
-    EventsDescriptor events() {
+    EventsDescriptor events(boolean seesData) {
         synchronized (newestFirst) {
-            return new EventsDescriptor(new ArrayList<>(newestFirst), total);
+            return new EventsDescriptor(
+                    newestFirst.stream()
+                            .map(entry ->
+                                    EventsDescriptor.Event.of(entry.sequence(), entry.at(), entry.event(), seesData))
+                            .toList(),
+                    total);
         }
     }
 
@@ -60,7 +67,7 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
 
     private void record(NodeEvent event) {
         synchronized (newestFirst) {
-            newestFirst.addFirst(EventsDescriptor.Event.of(++total, clock.instant(), event));
+            newestFirst.addFirst(new Entry(++total, clock.instant(), event));
             if (newestFirst.size() > CAPACITY) {
                 removeOldest(mostFrequentType());
             }
@@ -69,9 +76,9 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
 
     private String mostFrequentType() {
         Map<String, Integer> counts = new HashMap<>();
-        String mostFrequent = newestFirst.getLast().type();
-        for (Iterator<EventsDescriptor.Event> oldestFirst = newestFirst.descendingIterator(); oldestFirst.hasNext(); ) {
-            String type = oldestFirst.next().type();
+        String mostFrequent = newestFirst.getLast().event().word();
+        for (Iterator<Entry> oldestFirst = newestFirst.descendingIterator(); oldestFirst.hasNext(); ) {
+            String type = oldestFirst.next().event().word();
             if (counts.merge(type, 1, Integer::sum) > counts.getOrDefault(mostFrequent, 0)) {
                 mostFrequent = type;
             }
@@ -80,9 +87,9 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
     }
 
     private void removeOldest(String type) {
-        Iterator<EventsDescriptor.Event> oldestFirst = newestFirst.descendingIterator();
+        Iterator<Entry> oldestFirst = newestFirst.descendingIterator();
         while (oldestFirst.hasNext()) {
-            if (oldestFirst.next().type().equals(type)) {
+            if (oldestFirst.next().event().word().equals(type)) {
                 oldestFirst.remove();
                 return;
             }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.schedule.ReminderFailed;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +35,12 @@ record EventsDescriptor(List<Event> events, long total) implements OperationResp
             @Nullable String reason,
             String text) {
 
-        static Event of(long sequence, Instant at, NodeEvent event) {
+        static Event of(long sequence, Instant at, NodeEvent event, boolean seesData) {
+            if (!seesData && event instanceof ReminderFailed failed) {
+                // Its error may quote the name too.
+                String text = "a reminder of the topic " + failed.topic() + " was given up";
+                return new Event(sequence, at, event.word(), failed.node().value(), null, text);
+            }
             return new Event(
                     sequence,
                     at,

@@ -25,17 +25,12 @@ record JerseyFilters(ConfigurableListableBeanFactory beans) {
                 .toList();
     }
 
-    /**
-     * The last order at which another filter runs, because Jersey ends the chain. Moves Jersey back by one if no filter
-     * could come before it.
-     */
+    /** The last order at which another filter runs, because Jersey ends the chain. */
     int orderBefore() {
-        int order = Ordered.LOWEST_PRECEDENCE;
-        for (FilterRegistrationBean<?> registration : registrations()) {
-            registration.setOrder(Math.max(registration.getOrder(), Ordered.HIGHEST_PRECEDENCE + 1));
-            order = Math.min(order, registration.getOrder() - 1);
-        }
-        return order;
+        return registrations().stream()
+                .mapToInt(jersey -> Math.max(jersey.getOrder(), Ordered.HIGHEST_PRECEDENCE + 1) - 1)
+                .min()
+                .orElse(Ordered.LOWEST_PRECEDENCE);
     }
 
     private List<FilterRegistrationBean<?>> registrations() {

@@ -35,15 +35,18 @@ import org.springframework.boot.actuate.endpoint.jmx.JmxOperationParameter;
 final class JmxOperations implements BeanPostProcessor {
 
     private final Supplier<EndpointOperations> operations;
+    private final Supplier<EndpointAccess> access;
     private final ObjectProvider<OperationFilter<JmxOperation>> filters;
     private final ObjectProvider<OperationInvokerAdvisor> advisors;
 
     /** Creates the JMX operations from those that all filters accept. */
     JmxOperations(
             Supplier<EndpointOperations> operations,
+            Supplier<EndpointAccess> access,
             ObjectProvider<OperationFilter<JmxOperation>> filters,
             ObjectProvider<OperationInvokerAdvisor> advisors) {
         this.operations = operations;
+        this.access = access;
         this.filters = filters;
         this.advisors = advisors;
     }
@@ -72,18 +75,20 @@ final class JmxOperations implements BeanPostProcessor {
     private OperationInvoker advised(EndpointOperation operation) {
         Parameters parameters = new Parameters(
                 operation.arguments().stream().map(Parameter::new).toList());
-        OperationInvoker invoker = context -> invoke(operation, context);
+        EndpointAccess configured = access.get();
+        boolean seesData = configured.showsDataTo(configured.granted());
+        OperationInvoker invoker = context -> invoke(operation, context, seesData);
         for (OperationInvokerAdvisor advisor : advisors.orderedStream().toList()) {
             invoker = advisor.apply(P2pEndpoint.ID, operation.type(), parameters, invoker);
         }
         return invoker;
     }
 
-    private static @Nullable Object invoke(EndpointOperation operation, InvocationContext context) {
+    private static @Nullable Object invoke(EndpointOperation operation, InvocationContext context, boolean seesData) {
         String variable = operation.variable();
         String entry =
                 variable == null ? "" : Objects.toString(context.getArguments().get(variable), "");
-        return operation.work().apply(new OperationCall(entry, context.getArguments(), false));
+        return operation.work().apply(new OperationCall(entry, context.getArguments(), false, seesData));
     }
 
     private record Complete(ExposableJmxEndpoint endpoint, Collection<JmxOperation> operations)

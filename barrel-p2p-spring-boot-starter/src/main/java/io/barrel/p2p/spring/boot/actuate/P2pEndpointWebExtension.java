@@ -30,23 +30,29 @@ class P2pEndpointWebExtension {
 
     private final P2pEndpoint endpoint;
     private final EndpointOperations operations;
+    private final EndpointAccess access;
     private final OperatorRoles operators;
+    private final WriteStamps stamps;
     private final P2pConsole console;
     private final TargetNode target;
 
     /**
-     * Creates an extension for the given operations. The roles decide which access the summary shows to a caller; the
-     * console is the page for browsers.
+     * Creates an extension for the given operations. The roles decide which access a caller has; the console is the
+     * page for browsers.
      */
     P2pEndpointWebExtension(
             P2pEndpoint endpoint,
             EndpointOperations operations,
+            EndpointAccess access,
             OperatorRoles operators,
+            WriteStamps stamps,
             P2pConsole console,
             TargetNode target) {
         this.endpoint = endpoint;
         this.operations = operations;
+        this.access = access;
         this.operators = operators;
+        this.stamps = stamps;
         this.console = console;
         this.target = target;
     }
@@ -71,36 +77,46 @@ class P2pEndpointWebExtension {
 
     /** {@code GET} of a section or of one of its entries; the files of the console are a section too. */
     @ReadOperation
-    public WebEndpointResponse<?> read(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
+    public WebEndpointResponse<?> read(
+            SecurityContext caller, @Selector(match = ALL_REMAINING) WebRequestArguments path) {
         return respond(path, () -> {
             String rest = path.rest();
             Optional<WebEndpointResponse<Object>> file =
                     rest != null && path.section().equals(P2pConsole.SECTION) ? console.file(rest) : Optional.empty();
-            return file.isPresent() ? file.get() : call(OperationType.READ, path, path.parameters());
+            boolean seesData = access.showsDataTo(operators.access(access.granted(), caller));
+            return file.isPresent() ? file.get() : call(OperationType.READ, path, seesData);
         });
     }
 
-    /** {@code POST} without a body that any page may have sent. {@link RequestRules} gives all others a body. */
+    /** {@code POST} without a body, if the filter that adds one has missed it. */
     @WriteOperation
     public WebEndpointResponse<?> write(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
-        return respond(path, () -> call(OperationType.WRITE, path, path.nameOnly()));
+        return operate(OperationType.WRITE, path);
     }
 
     /** {@code POST} with a JSON object. A parameter that is no selector makes Spring Boot accept a body. */
     @WriteOperation
     public WebEndpointResponse<?> writeJson(
             @Selector(match = ALL_REMAINING) WebRequestArguments path, WebRequestArguments body) {
-        return respond(path, () -> call(OperationType.WRITE, path, body.parameters()));
+        return operate(OperationType.WRITE, body);
     }
 
     /** {@code DELETE} of an entry. */
     @DeleteOperation
     public WebEndpointResponse<?> delete(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
-        return respond(path, () -> call(OperationType.DELETE, path, path.parameters()));
+        return operate(OperationType.DELETE, path);
     }
 
-    private WebEndpointResponse<?> call(OperationType type, WebRequestArguments path, Map<String, ?> parameters) {
-        OperationResponseBody body = operations.call(type, path.section(), path.rest(), parameters);
+    private WebEndpointResponse<?> operate(OperationType type, WebRequestArguments request) {
+        return respond(request, () -> {
+            stamps.check(request.stamp());
+            return call(type, request, true);
+        });
+    }
+
+    private WebEndpointResponse<?> call(OperationType type, WebRequestArguments request, boolean seesData) {
+        OperationResponseBody body =
+                operations.call(type, request.section(), request.rest(), request.parameters(), seesData);
         if (body instanceof Download) {
             return new WebEndpointResponse<>(body, MimeType.valueOf(Uploads.JSON_LINES));
         }

@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** What the {@code p2p} endpoint needs of the web server that serves the actuator, be it the application's or not. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
@@ -26,8 +27,7 @@ public final class P2pManagementConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
     ServletEndpointPath p2pEndpointPath(
             ObjectProvider<PathMappedEndpoints> paths, ObjectProvider<JerseyAdapter> jersey) {
-        return new ServletEndpointPath(
-                P2pEndpoint.path(paths), () -> paths.getObject().getAllPaths(), jersey.getIfAvailable());
+        return new ServletEndpointPath(P2pEndpoint.path(paths), jersey.getIfAvailable());
     }
 
     @Bean
@@ -39,6 +39,13 @@ public final class P2pManagementConfiguration {
             ObjectProvider<JerseyAdapter> jersey) {
         return new ServletEndpointFilter(
                 path, rules::getObject, uploads.getIfAvailable(Uploads::new), jersey.getIfAvailable());
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    ServletStampFilter.Registration p2pStampFilter(ObjectProvider<WriteStamps> stamps, Environment environment) {
+        return new ServletStampFilter.Registration(
+                new ServletStampFilter(new CrossSiteRule(environment), stamps.getIfAvailable(WriteStamps::new)));
     }
 
     /** Without Spring MVC, Actuator runs on Jersey. */

@@ -8,6 +8,7 @@ import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.web.server.WebFilter;
 
 /** As {@link P2pManagementConfiguration}, for WebFlux. */
@@ -21,9 +22,15 @@ public final class P2pReactiveManagementConfiguration {
     ReactiveEndpointFilter p2pEndpointFilter(
             ObjectProvider<PathMappedEndpoints> paths,
             ObjectProvider<RequestRules> rules,
-            ObjectProvider<Uploads> uploads) {
+            ObjectProvider<Uploads> uploads,
+            ObjectProvider<WriteStamps> stamps,
+            Environment environment) {
         return new ReactiveEndpointFilter(
-                P2pEndpoint.path(paths), rules::getObject, uploads.getIfAvailable(Uploads::new));
+                P2pEndpoint.path(paths),
+                rules::getObject,
+                uploads.getIfAvailable(Uploads::new),
+                new CrossSiteRule(environment),
+                stamps.getIfAvailable(WriteStamps::new));
     }
 
     @Bean

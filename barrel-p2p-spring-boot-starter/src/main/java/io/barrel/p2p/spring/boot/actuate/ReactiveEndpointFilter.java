@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import java.net.URI;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,13 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.ServerWebExchangeDecorator;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** As {@link ServletEndpointFilter}, for WebFlux, where operations run on threads that may block. */
+/** As {@link ServletEndpointFilter} and {@link ServletStampFilter}, for WebFlux, where operations may block. */
 final class ReactiveEndpointFilter implements WebFilter {
 
     /** How many buffers of an upload are read ahead. */
@@ -30,12 +32,21 @@ final class ReactiveEndpointFilter implements WebFilter {
     private final Supplier<@Nullable String> endpoint;
     private final Supplier<RequestRules> rules;
     private final Uploads uploads;
+    private final CrossSiteRule crossSite;
+    private final WriteStamps stamps;
 
     /** The endpoint's path is null if it is not exposed, and then there are no rules. */
-    ReactiveEndpointFilter(Supplier<@Nullable String> endpoint, Supplier<RequestRules> rules, Uploads uploads) {
+    ReactiveEndpointFilter(
+            Supplier<@Nullable String> endpoint,
+            Supplier<RequestRules> rules,
+            Uploads uploads,
+            CrossSiteRule crossSite,
+            WriteStamps stamps) {
         this.endpoint = endpoint;
         this.rules = rules;
         this.uploads = uploads;
+        this.crossSite = crossSite;
+        this.stamps = stamps;
     }
 
     @Override
@@ -68,9 +79,34 @@ final class ReactiveEndpointFilter implements WebFilter {
         if (!path(request).equals(root)) {
             rules.get().check(method, rawPath, target);
         }
-        if (!method.equals("POST")) {
+        if (!RequestRules.isWrite(method)) {
             return chain.filter(exchange);
         }
+        return Mono.using(
+                () -> stamps.issue(crossSite.judge(sentMethod(exchange), request.getHeaders()::getFirst)),
+                key -> method.equals("POST")
+                        ? post(root, withStamp(exchange, key), chain)
+                        : chain.filter(withStamp(exchange, key)),
+                stamps::revoke);
+    }
+
+    /** The method before other filters changed it. */
+    private static String sentMethod(ServerWebExchange exchange) {
+        return exchange instanceof ServerWebExchangeDecorator changed
+                ? sentMethod(changed.getDelegate())
+                : exchange.getRequest().getMethod().name();
+    }
+
+    /** The key goes into the URI, from which a later filter's copy of the request takes its parameters. */
+    private static ServerWebExchange withStamp(ServerWebExchange exchange, String key) {
+        URI uri = exchange.getRequest().getURI();
+        URI stamped = URI.create(uri + (uri.getRawQuery() == null ? "?" : "&") + WriteStamps.PARAMETER + "=" + key);
+        return exchange.mutate().request(request -> request.uri(stamped)).build();
+    }
+
+    private Mono<Void> post(String root, ServerWebExchange exchange, WebFilterChain chain) {
+        ServerHttpRequest request = exchange.getRequest();
+        String rawPath = request.getPath().pathWithinApplication().value();
         if (Uploads.isUpload(root, rawPath, request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE))) {
             return Mono.using(
                     () -> uploads.begin(() -> DataBufferUtils.subscriberInputStream(request.getBody(), DEMAND)),
@@ -79,8 +115,7 @@ final class ReactiveEndpointFilter implements WebFilter {
         }
         return body(request).flatMap(body -> {
             byte[] json = RequestRules.json(body, request.getHeaders()::getFirst, request.getQueryParams()::getFirst);
-            return chain.filter(
-                    json == null ? withBody(exchange, request.getHeaders(), Flux.empty()) : withJson(exchange, json));
+            return chain.filter(withJson(exchange, json));
         });
     }
 
@@ -122,11 +157,7 @@ final class ReactiveEndpointFilter implements WebFilter {
         if (Uploads.acceptsLines(headers.getFirst(HttpHeaders.ACCEPT))) {
             headers.set(HttpHeaders.ACCEPT, MediaType.APPLICATION_JSON_VALUE);
         }
-        return withBody(
-                exchange, headers, Flux.just(json).map(exchange.getResponse().bufferFactory()::wrap));
-    }
-
-    private static ServerWebExchange withBody(ServerWebExchange exchange, HttpHeaders headers, Flux<DataBuffer> body) {
+        Flux<DataBuffer> body = Flux.just(json).map(exchange.getResponse().bufferFactory()::wrap);
         ServerHttpRequest request = new ServerHttpRequestDecorator(exchange.getRequest()) {
 
             @Override

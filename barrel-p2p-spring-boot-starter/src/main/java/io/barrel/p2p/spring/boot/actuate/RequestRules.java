@@ -73,15 +73,13 @@ final class RequestRules {
         return new P2pOperationException(413, "too_large", "The body has more than 1 MiB." + IMPORTS);
     }
 
-    /** The JSON object of a POST in UTF-8; null if the request has no body and may come from another site's page. */
-    static byte @Nullable [] json(
+    /** The JSON object of a POST in UTF-8; an empty one if the request has no body. */
+    static byte[] json(
             byte[] body, Function<String, @Nullable String> headers, Function<String, @Nullable String> query) {
         // A servlet container may have consumed a form.
         String length = headers.apply(HttpHeaders.CONTENT_LENGTH);
         if (body.length == 0 && (length == null || length.equals("0"))) {
-            String site = headers.apply("Sec-Fetch-Site");
-            boolean foreign = site == null ? headers.apply(HttpHeaders.ORIGIN) != null : !site.equals("same-origin");
-            return foreign ? null : "{}".getBytes(UTF_8);
+            return "{}".getBytes(UTF_8);
         }
         if (body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b) {
             throw unsupported("The body is compressed with gzip. Decompress it first.");

@@ -89,7 +89,7 @@ final class ServletEndpointFilter implements Filter, Ordered {
             }
         } else {
             byte[] json = RequestRules.json(body(request), request::getHeader, request::getParameter);
-            chain.doFilter(json == null ? request : new JsonRequest(request, json), response);
+            chain.doFilter(new JsonRequest(request, json), response);
         }
     }
 

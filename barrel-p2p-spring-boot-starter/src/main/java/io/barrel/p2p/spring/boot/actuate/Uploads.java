@@ -37,9 +37,11 @@ final class Uploads {
 
     /** Whether a POST is an upload. */
     static boolean isUpload(String endpoint, String path, @Nullable String contentType) {
-        return path.equals(endpoint + "/" + PATH)
-                && contentType != null
-                && TYPES.matcher(contentType.toLowerCase(Locale.ROOT)).matches();
+        return path.equals(endpoint + "/" + PATH) && contentType != null && isLines(contentType);
+    }
+
+    static boolean isLines(String contentType) {
+        return TYPES.matcher(contentType.toLowerCase(Locale.ROOT)).matches();
     }
 
     /**

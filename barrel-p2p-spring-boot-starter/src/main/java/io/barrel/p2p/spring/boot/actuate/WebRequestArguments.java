@@ -18,7 +18,8 @@ final class WebRequestArguments {
     private static final String PATH = "path";
 
     /** The parameters that are not meant for an operation. The last two are Spring Security's. */
-    private static final Set<String> NO_OPTIONS = Set.of(PATH, EndpointOperations.ON_NODE, "_csrf", "access_token");
+    private static final Set<String> NO_OPTIONS =
+            Set.of(PATH, EndpointOperations.ON_NODE, WriteStamps.PARAMETER, "_csrf", "access_token");
 
     private final Map<String, @Nullable Object> arguments;
 
@@ -52,22 +53,16 @@ final class WebRequestArguments {
         return arguments.get(EndpointOperations.ON_NODE);
     }
 
+    /** The key of the request's stamp; null if it has none. */
+    @Nullable
+    Object stamp() {
+        return arguments.get(WriteStamps.PARAMETER);
+    }
+
     /** The parameters of the query and the keys of the body, as far as they are meant for the operation. */
     Map<String, ?> parameters() {
         Map<String, @Nullable Object> parameters = new HashMap<>(arguments);
         parameters.keySet().removeAll(NO_OPTIONS);
-        return parameters;
-    }
-
-    /** As {@link #parameters}, but refuses all except the one that names an entry. */
-    Map<String, ?> nameOnly() {
-        Map<String, ?> parameters = parameters();
-        if (!Set.of(EndpointOperations.NAME).containsAll(parameters.keySet())) {
-            throw P2pOperationException.badRequest(
-                    "missing_parameter",
-                    "Any web page could have sent this request, so it cannot have options."
-                            + " Add Content-Type: application/json.");
-        }
         return parameters;
     }
 }

@@ -6,6 +6,7 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
@@ -70,9 +71,16 @@ final class MapContributor implements EndpointContributor {
 
     private MapsDescriptor.Content content(OperationCall call) {
         String name = call.entry();
-        if (maps.maps().stream().noneMatch(map -> map.name().equals(name))) {
-            throw absent(
-                    node, "unknown_map", "There is nothing in a map '" + P2pOperationException.sanitize(name) + "'.");
+        call.checkSearch("key");
+        MapStatus status = maps.maps().stream()
+                .filter(map -> map.name().equals(name))
+                .findAny()
+                .orElseThrow(() -> absent(
+                        node,
+                        "unknown_map",
+                        "There is nothing in a map '" + P2pOperationException.sanitize(name) + "'."));
+        if (!call.seesData()) {
+            return MapsDescriptor.Content.counts(status);
         }
         // Keys as bytes: the node would index those of another format.
         Map<byte[], ByteBuffer> entries =

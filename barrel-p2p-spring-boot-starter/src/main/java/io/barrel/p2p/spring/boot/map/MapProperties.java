@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param maps Options for each map, by its name: max-entries (100000 by default) and time-to-live (none by default).
  * @param properties Prefixes of the Spring properties that entries of the map "properties" may override at run time.
- * @param showValues Whether the endpoint shows map values, and the log shows values and payloads that cannot be
- *     deserialized. Leave it off if they are confidential.
+ * @param showValues Whether the endpoint shows map values, map keys and reminder names to all its callers, and the log
+ *     shows values and payloads that cannot be deserialized. Leave it off if they are confidential.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".map")
 public record MapProperties(

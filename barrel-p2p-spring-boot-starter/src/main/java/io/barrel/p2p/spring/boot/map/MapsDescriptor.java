@@ -47,10 +47,16 @@ record MapsDescriptor(List<Summary> maps, int total, int matching) implements Op
      * @param entries a page of them, by key
      * @param total how many there are
      * @param matching how many of them match the search and the key
+     * @param keysShown false if the caller may not see the entries
      * @param valuesShown false if the values are asterisks
      */
-    public record Content(String map, List<Entry> entries, int total, int matching, boolean valuesShown)
+    public record Content(
+            String map, List<Entry> entries, int total, int matching, boolean keysShown, boolean valuesShown)
             implements OperationResponseBody {
+
+        static Content counts(MapStatus map) {
+            return new Content(map.name(), List.of(), map.entries(), map.entries(), false, false);
+        }
 
         /** Describes the entries whose key matches, and is {@code key} unless that is null. */
         static Content of(
@@ -64,7 +70,7 @@ record MapsDescriptor(List<Summary> maps, int total, int matching) implements Op
                     entry -> showValues
                             ? Entry.of(entry.getKey(), entry.getValue())
                             : new Entry(entry.getKey(), SanitizableData.SANITIZED_VALUE, null));
-            return new Content(map, page.rows(), entries.size(), page.matching(), showValues);
+            return new Content(map, page.rows(), entries.size(), page.matching(), true, showValues);
         }
     }
 

@@ -48,6 +48,7 @@ final class ReminderContributor implements EndpointContributor {
 
     private RemindersDescriptor.Content topic(OperationCall call) {
         String topic = call.entry();
+        call.checkSearch("reminder");
         if (!reminders.topics().contains(topic)) {
             throw absent(
                     node,
@@ -57,7 +58,8 @@ final class ReminderContributor implements EndpointContributor {
         String name = call.optionalKey("reminder");
         Predicate<ReminderStatus> filter = inState(call.optional("state"))
                 .and(reminder -> name == null || reminder.name().equals(name));
-        return RemindersDescriptor.Content.of(topic, reminders, filter, Paging.of(call));
+        RemindersDescriptor.Content content = RemindersDescriptor.Content.of(topic, reminders, filter, Paging.of(call));
+        return call.seesData() ? content : content.counts();
     }
 
     private static Predicate<ReminderStatus> inState(@Nullable String state) {

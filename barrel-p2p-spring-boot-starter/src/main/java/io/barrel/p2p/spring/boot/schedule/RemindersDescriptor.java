@@ -73,6 +73,7 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
      * @param total how many there are
      * @param matching how many of them match the search and the filter
      * @param lastRuns the last times that a handler ended, the latest first
+     * @param namesShown false if the caller may not see the reminders and their runs
      */
     public record Content(
             String topic,
@@ -80,7 +81,8 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
             List<Entry> reminders,
             int total,
             int matching,
-            List<SchedulesDescriptor.Run> lastRuns)
+            List<SchedulesDescriptor.Run> lastRuns,
+            boolean namesShown)
             implements OperationResponseBody {
 
         private static final Comparator<ReminderStatus> URGENT_FIRST = Comparator.comparing(
@@ -104,7 +106,13 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
                     page.matching(),
                     status.lastRuns().stream()
                             .map(SchedulesDescriptor.Run::ofReminder)
-                            .toList());
+                            .toList(),
+                    true);
+        }
+
+        /** Without the runs too, because their errors may quote a name. */
+        Content counts() {
+            return new Content(topic, nodes, List.of(), total, matching, List.of(), false);
         }
     }
 

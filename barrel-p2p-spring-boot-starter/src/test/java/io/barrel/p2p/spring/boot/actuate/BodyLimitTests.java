@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -33,8 +32,7 @@ class BodyLimitTests {
         MockHttpServletResponse response = new MockHttpServletResponse();
         MockFilterChain chain = new MockFilterChain();
         RequestRules rules = new RequestRules(new TargetNode(mock(BarrelP2p.class)), Access.UNRESTRICTED);
-        new ServletEndpointFilter(
-                        new ServletEndpointPath(() -> endpoint, List::of, null), () -> rules, new Uploads(), null)
+        new ServletEndpointFilter(new ServletEndpointPath(() -> endpoint, null), () -> rules, new Uploads(), null)
                 .doFilter(request, response, chain);
         assertThat(response.getStatus()).isEqualTo(status);
         assertThat(chain.getRequest() == null).isEqualTo(status == 413);

@@ -41,6 +41,8 @@ import org.springframework.security.web.csrf.CsrfTokenRequestAttributeHandler;
 class ConsoleAccessIT extends InBrowserTest {
 
     private static final String UNRESTRICTED = "management.endpoint.p2p.access=unrestricted";
+    private static final String NAMES_HIDDEN = "Reminders and their runs are shown only to operators";
+    private static final String KEYS_HIDDEN = "Keys are shown only to operators";
 
     private @Nullable NodeApplication guarded;
     private @Nullable Path directory;
@@ -73,7 +75,7 @@ class ConsoleAccessIT extends InBrowserTest {
             assertThat(page().tone()).isEqualTo("good");
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
 
-            assertNoButtons(readOnly);
+            assertNoButtons(readOnly, NAMES_HIDDEN, KEYS_HIDDEN);
             assertThat(page().fact("keys", "Fingerprint"))
                     .isEqualTo(readOnly.info().fingerprint());
             page().leave();
@@ -91,7 +93,7 @@ class ConsoleAccessIT extends InBrowserTest {
                 "management.endpoint.p2p.roles=OPERATOR")) {
             page().open(application.uri("/actuator/p2p"));
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
-            assertNoButtons(application);
+            assertNoButtons(application, NAMES_HIDDEN, KEYS_HIDDEN);
 
             browser().run("document.cookie = 'role=OPERATOR; path=/'");
 
@@ -160,6 +162,22 @@ class ConsoleAccessIT extends InBrowserTest {
     }
 
     @Test
+    void pageOfAnotherSiteCannotSendAnOperationWithoutCsrfProtectionEither() throws IOException {
+        try (NodeApplication open = start("open", WebApplicationType.SERVLET, List.of(), UNRESTRICTED);
+                Site other = new Site("<!doctype html><title>other</title>")) {
+            String before = open.info().fingerprint();
+            browser().open(other.address());
+
+            browser()
+                    .run("fetch('%s', {method: 'POST', mode: 'no-cors'})"
+                            .formatted(open.uri("/actuator/p2p/rotate/identity")));
+
+            awaitComplaint("/p2p/rotate/identity", "403");
+            assertThat(open.info().fingerprint()).isEqualTo(before);
+        }
+    }
+
+    @Test
     void pageInsideAnotherShowsTheNodeButNoOperations() throws IOException {
         String frame = "<!doctype html><title>other</title><iframe src='%s' width=900 height=700></iframe>"
                 .formatted(guarded().uri("/actuator/p2p"));
@@ -168,7 +186,7 @@ class ConsoleAccessIT extends InBrowserTest {
             browser().open(other.address());
             browser().enterFrame();
             awaitPage(() -> assertThat(page().fact("this-node", "Endpoint")).isEqualTo("unrestricted"));
-            assertNoButtons(guarded());
+            assertNoButtons(guarded(), "alice", "sale");
             page().leave();
         }
     }
@@ -188,7 +206,7 @@ class ConsoleAccessIT extends InBrowserTest {
     }
 
     /** Goes through the views with a job, a reminder, an election and a key, each with buttons for an operator. */
-    private void assertNoButtons(NodeApplication application) {
+    private void assertNoButtons(NodeApplication application, String inTopic, String inMap) {
         BarrelP2p node = application.node();
         node.schedules().schedule("invoices", Recurrence.every(Duration.ofDays(1)), run -> {});
         node.reminders().schedule("trials", "alice", Reminder.in(Duration.ofDays(1)));
@@ -197,14 +215,14 @@ class ConsoleAccessIT extends InBrowserTest {
 
         page().show("jobs");
         page().openRow("reminders", "trials");
-        assertNoButtonsBeside("invoices", "alice");
+        assertNoButtonsBeside("invoices", inTopic);
         page().show("leaders");
         awaitPage(() -> assertThat(page().rows("leaders", "Elections by name"))
                 .anyMatch(row -> row.startsWith("rollup | " + application.name())));
         assertNoButtonsBeside("rollup");
         page().show("data");
         page().openRow("maps", "flags");
-        assertNoButtonsBeside("sale", "no backup");
+        assertNoButtonsBeside(inMap, "no backup");
         assertThat(browser().has(By.cssSelector("#database[hidden]"))).isTrue();
         page().show("security");
         assertNoButtonsBeside("Fingerprint");

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -125,22 +128,120 @@ class EndpointLocationTests {
     static Stream<Location> otherWaysToJersey() {
         String path = "spring.jersey.application-path=";
         String mapping = "management.endpoints.web.path-mapping.p2p=";
-        String first = "spring.jersey.filter.order=" + Ordered.HIGHEST_PRECEDENCE;
         return Stream.of(
                 new Location(Stack.JERSEY_FILTER, Resources.class, "/api/v1/actuator/p2p", path + "api/v1/"),
                 new Location(Stack.JERSEY_FILTER, Annotated.class, "/api/actuator/p2p"),
                 new Location(Stack.JERSEY_FILTER, OwnFilter.class, "/rest/actuator/p2p"),
-                new Location(Stack.JERSEY_FILTER, Resources.class, "/actuator/p2p", first),
                 new Location(Stack.JERSEY_FILTER, Forwarding.class, "/admin/p2p", path + "/api"),
                 new Location(Stack.JERSEY_SERVLET, Forwarding.class, "/admin/p2p", path + "/api"),
                 new Location(Stack.JERSEY_SERVLET, Resources.class, "/actuator/cluster", mapping + "/cluster"),
-                new Location(Stack.JERSEY_SERVLET, Resources.class, "/actuator/cluster", mapping + "cluster/"),
+                new Location(Stack.JERSEY_SERVLET, Resources.class, "/actuator/cluster", mapping + "cluster/"));
+    }
+
+    /** Where only the stamp guards the endpoint, because its own filter misses the requests. */
+    static Stream<Location> pastTheEndpointsFilter() {
+        return Stream.of(
+                new Location(Stack.MVC, Forwarding.class, "/admin/p2p", "spring.mvc.servlet.path=/api"),
+                new Location(
+                        Stack.JERSEY_FILTER,
+                        LoginFirst.class,
+                        "/actuator/p2p",
+                        "spring.jersey.filter.order=" + Ordered.HIGHEST_PRECEDENCE),
                 new Location(
                         Stack.JERSEY_SERVLET,
                         Resources.class,
                         "/actuator",
-                        mapping + "/",
+                        "management.endpoints.web.path-mapping.p2p=/",
                         "management.endpoints.web.discovery.enabled=false"));
+    }
+
+    static Stream<Location> withCors() {
+        String[] properties = {
+            "management.endpoints.web.cors.allowed-origins=https://admin.example",
+            "management.endpoints.web.cors.allowed-methods=POST"
+        };
+        return Stream.of(Stack.MVC, Stack.WEBFLUX, Stack.JERSEY_SERVLET)
+                .map(stack -> new Location(stack, Resources.class, "/actuator/p2p", properties));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pastTheEndpointsFilter")
+    void guardNeedsNoKnowledgeOfThePath(Location location) throws Exception {
+        try (URLClassLoader loader = classLoader(location.stack());
+                ConfigurableApplicationContext application = start(location, loader)) {
+            String rotation = url(application, location) + "/rotate/identity";
+
+            assertThat(post(rotation, FROM_ANOTHER_SITE).body()).contains("cross_site");
+            verifyNoInteractions(mock.keyRotation);
+
+            assertThat(post(rotation, OPERATOR).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("withCors")
+    void originThatCorsAllowsMayWrite(Location location) throws Exception {
+        try (URLClassLoader loader = classLoader(location.stack());
+                ConfigurableApplicationContext application = start(location, loader)) {
+            String rotation = url(application, location) + "/rotate/identity";
+
+            assertThat(post(rotation, FROM_ANOTHER_SITE).statusCode()).isEqualTo(403);
+            verifyNoInteractions(mock.keyRotation);
+
+            assertThat(post(
+                                    rotation,
+                                    "Cookie",
+                                    "role=OPERATOR",
+                                    "Origin",
+                                    "https://admin.example",
+                                    "Sec-Fetch-Site",
+                                    "cross-site")
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    /** Over plain HTTP, so the browser does not send {@code Sec-Fetch-Site}. */
+    @ParameterizedTest
+    @EnumSource(names = {"MVC", "WEBFLUX"})
+    void formThatPosesAsADeleteIsRefused(Stack stack) throws Exception {
+        Location location = new Location(
+                stack,
+                Resources.class,
+                "/actuator/p2p",
+                "spring.mvc.hiddenmethod.filter.enabled=true",
+                "spring.webflux.hiddenmethod.filter.enabled=true");
+        try (URLClassLoader loader = classLoader(stack);
+                ConfigurableApplicationContext application = start(location, loader)) {
+            HttpRequest.Builder request = HttpRequest.newBuilder(
+                            URI.create(url(application, location) + "/trust/orders@b"))
+                    .headers(OPERATOR)
+                    .header("Origin", "http://other.example");
+            HttpRequest form = request.copy()
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(BodyPublishers.ofString("_method=DELETE"))
+                    .build();
+
+            assertThat(client.send(form, BodyHandlers.ofString()).body()).contains("cross_site");
+            verify(mock.trustStore, never()).remove(any());
+
+            client.send(request.DELETE().build(), BodyHandlers.ofString());
+            verify(mock.trustStore).remove(any());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MVC", "WEBFLUX"})
+    void writeThatNoFilterHasSeenIsRefused(Stack stack) throws Exception {
+        Location location = new Location(stack, WithoutFilters.class, "/actuator/p2p");
+        try (URLClassLoader loader = classLoader(stack);
+                ConfigurableApplicationContext application = start(location, loader)) {
+            String rotation = url(application, location) + "/rotate/identity";
+
+            assertThat(post(rotation, OPERATOR).body()).contains("unchecked_request");
+            assertThat(post(rotation + "?p2pStamp=ALLOWED", OPERATOR).body()).contains("unchecked_request");
+            verifyNoInteractions(mock.keyRotation);
+        }
     }
 
     @Test
@@ -156,13 +257,12 @@ class EndpointLocationTests {
         given(mock.membership.join(any())).willReturn(completedStage(new Views(List.of(), List.of(), 5, 30)));
         try (URLClassLoader loader = classLoader(location.stack());
                 ConfigurableApplicationContext application = start(location, loader)) {
-            Environment environment = application.getEnvironment();
-            String port = environment.getProperty(
-                    "local.management.port", environment.getRequiredProperty("local.server.port"));
-            String endpoint = "http://localhost:" + port + location.endpoint();
+            String endpoint = url(application, location);
 
             HttpResponse<String> crossSite = post(endpoint + JOIN, FROM_ANOTHER_SITE);
-            assertThat(crossSite.body()).contains("Any web page could have sent this request");
+            assertThat(crossSite.body()).contains("cross_site");
+            assertThat(post(endpoint + "/rotate/identity", FROM_ANOTHER_SITE).statusCode())
+                    .isEqualTo(403);
             // Jersey reads this as the same path, and the container does not.
             post(endpoint.replace("/api/", "/api;") + JOIN, FROM_ANOTHER_SITE);
             assertThat(post(endpoint + JOIN, "Cookie", "role=VIEWER").statusCode())
@@ -178,6 +278,13 @@ class EndpointLocationTests {
                     .isEqualTo(404);
             verifyNoInteractions(mock.keyRotation);
         }
+    }
+
+    private static String url(ConfigurableApplicationContext application, Location location) {
+        Environment environment = application.getEnvironment();
+        String port =
+                environment.getProperty("local.management.port", environment.getRequiredProperty("local.server.port"));
+        return "http://localhost:" + port + location.endpoint();
     }
 
     /** Hides what Spring Boot would prefer to the stack, and adds the login to the web server that has the endpoint. */
@@ -225,6 +332,20 @@ class EndpointLocationTests {
     static class App {}
 
     static class Resources extends ResourceConfig {}
+
+    /** Of two filters with one order, that of the application comes first. */
+    @Import(RoleInCookie.class)
+    static class LoginFirst extends ResourceConfig {}
+
+    static class WithoutFilters {
+
+        @Bean
+        static BeanFactoryPostProcessor removeFilters() {
+            return beans -> Stream.of("p2pStampFilter", "p2pEndpointFilter")
+                    .filter(beans::containsBeanDefinition)
+                    .forEach(((BeanDefinitionRegistry) beans)::removeBeanDefinition);
+        }
+    }
 
     @ApplicationPath("api")
     static class Annotated extends ResourceConfig {}

@@ -139,9 +139,10 @@ class EndpointRefusalTests {
     }
 
     private void forgeableRequestsAreRefused() {
-        assertThat(send("POST", "/maps/m?key=k&value=v", "", "Origin", "null"))
-                .startsWith("400")
-                .contains(JSON);
+        assertThat(send("POST", "/maps/m?key=k&value=v", "", "Origin", "null")).startsWith("403");
+        assertThat(send("POST", "/maps/m?key=k&value=v", "", "Sec-Fetch-Site", "cross-site"))
+                .startsWith("403")
+                .contains("cross_site", "management.endpoints.web.cors");
         assertThat(send("POST", "/maps/m?onNode=orders@b", PUT, TYPE, JSON, "Cookie", "a=b"))
                 .startsWith("403")
                 .contains("CSRF", "X-XSRF-TOKEN")

@@ -26,7 +26,7 @@ class EventHistoryTests {
     void lastEventsAreKeptNewestFirst() {
         LongStream.rangeClosed(1, 250).forEach(incarnation -> mock.publish(new MemberUp(NODE, incarnation)));
 
-        EventsDescriptor kept = history.events();
+        EventsDescriptor kept = history.events(true);
 
         assertThat(kept.total()).isEqualTo(250);
         assertThat(kept.events())
@@ -42,7 +42,7 @@ class EventHistoryTests {
         LongStream.rangeClosed(1, 10_000).forEach(incarnation -> mock.publish(new MemberUp(NODE, incarnation)));
         mock.publish(new NodeLeft());
 
-        assertThat(history.events().events())
+        assertThat(history.events(true).events())
                 .hasSize(200)
                 .extracting(EventsDescriptor.Event::sequence)
                 .startsWith(10_002L, 10_001L, 10_000L)
@@ -55,7 +55,7 @@ class EventHistoryTests {
         mock.publish(new NodeLeft());
 
         assertThat(mock.listeners).isEmpty();
-        assertThat(history.events().events()).isEmpty();
+        assertThat(history.events(true).events()).isEmpty();
     }
 
     @Test
@@ -63,7 +63,7 @@ class EventHistoryTests {
         mock.publish(new PeerDown(NODE, DownReason.GRACEFUL));
         mock.publish(new Tide("high"));
 
-        assertThat(history.events().events())
+        assertThat(history.events(true).events())
                 .containsExactly(
                         new EventsDescriptor.Event(2, MockNode.START, "tide", null, null, "The tide is high"),
                         new EventsDescriptor.Event(

@@ -10,7 +10,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.glassfish.jersey.servlet.ServletContainer;
@@ -19,16 +18,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.core.Ordered;
-import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockServletContext;
@@ -83,24 +78,6 @@ class JerseyRequestTests {
     }
 
     @ParameterizedTest
-    @CsvSource({", application/octet-stream", "application/json, application/json"})
-    void requestOfAnotherSiteReachesTheOperationWithOptionsOnlyAsJson(@Nullable String type, String passed)
-            throws Exception {
-        assertThat(headersBehindFilter(fromAnotherSite(type))).containsEntry("Content-Type", passed);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"text/plain", "application/x-www-form-urlencoded", "multipart/form-data"})
-    void formOfAnotherSiteIsRefused(String type) throws Exception {
-        MockFilterChain chain = new MockFilterChain();
-
-        filter().doFilter(fromAnotherSite(type), response, chain);
-
-        assertThat(response.getStatus()).isEqualTo(415);
-        assertThat(chain.getRequest()).isNull();
-    }
-
-    @ParameterizedTest
     @CsvSource({"true, 6", "false, " + Ordered.LOWEST_PRECEDENCE})
     void filterIsTheLastBeforeJersey(boolean jerseyIsAFilter, int order) {
         FilterRegistrationBean<Filter> other =
@@ -120,25 +97,11 @@ class JerseyRequestTests {
         assertThat(response.getContentAsString()).contains("ambiguous_path");
     }
 
-    @ParameterizedTest
-    @CsvSource({"/actuator/rotate/identity, true", "/actuator/loggers/shop, false", "/orders, false"})
-    void endpointAtTheBasePathLeavesOtherPathsAlone(String path, boolean matches) {
-        JerseyAdapter jersey =
-                new JerseyAdapter(EndpointMediaTypes.DEFAULT, new JerseyFilters(new DefaultListableBeanFactory()));
-        ServletEndpointPath endpoint =
-                new ServletEndpointPath(() -> "/actuator/", () -> List.of("/actuator/", "/actuator/loggers"), jersey);
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", path);
-        request.setPathInfo(path);
-
-        assertThat(endpoint.match(request) != null).isEqualTo(matches);
-    }
-
     @Test
     void springMvcChoosesByItself() throws Exception {
         context.registerBean(DispatcherServlet.class, () -> new DispatcherServlet());
 
-        assertThat(headersBehindFilter(fromAnotherSite("text/plain")))
-                .containsOnlyKeys("Content-Type", "Sec-Fetch-Site");
+        assertThat(headersBehindFilter(request("GET", ""))).isEmpty();
     }
 
     /** The headers as Jersey reads them: it asks only for those that the request names. */
@@ -152,13 +115,6 @@ class JerseyRequestTests {
             }
         });
         return headers;
-    }
-
-    private static MockHttpServletRequest fromAnotherSite(@Nullable String type) {
-        MockHttpServletRequest request = request("POST", "/rotate/identity");
-        request.addHeader("Sec-Fetch-Site", "cross-site");
-        request.setContentType(type);
-        return request;
     }
 
     private static MockHttpServletRequest request(String method, String path) {

@@ -148,32 +148,30 @@ class NodeOperationsTests {
     void keysAreSearchedAndPaged() {
         Map<String, String> entries = new HashMap<>();
         IntStream.range(1_000, 2_100).forEach(i -> entries.put("Key-" + i, "secret"));
-        readOnly()
-                .node()
+        node().node()
                 .maps()
                 .map("many", MapFormat.TEXT, MapFormat.TEXT)
                 .putAll(entries)
                 .toCompletableFuture()
                 .join();
 
-        JsonNode page = readOnly().json("/p2p/maps/many?search=kEY-20&offset=98&limit=5");
+        JsonNode page = node().json("/p2p/maps/many?search=kEY-20&offset=98&limit=5");
 
         assertThat(page).hasToString("""
         {"map":"many","entries":[{"key":"Key-2098","value":"******"},{"key":"Key-2099","value":"******"}],\
-        "total":1100,"matching":100,"valuesShown":false}""");
-        assertThat(readOnly().json("/p2p/maps/many").path("entries")).hasSize(1_000);
-        assertThat(readOnly().json("/p2p/maps/many?search=secret").path("entries"))
-                .isEmpty();
-        assertThat(readOnly().json("/p2p/maps/many?key=Key-20").path("entries")).isEmpty();
-        assertThat(readOnly().json("/p2p/maps?search=few")).hasToString("{\"maps\":[],\"total\":1,\"matching\":0}");
+        "total":1100,"matching":100,"keysShown":true,"valuesShown":false}""");
+        assertThat(node().json("/p2p/maps/many").path("entries")).hasSize(1_000);
+        assertThat(node().json("/p2p/maps/many?search=secret").path("entries")).isEmpty();
+        assertThat(node().json("/p2p/maps/many?key=Key-20").path("entries")).isEmpty();
+        assertThat(node().json("/p2p/maps?search=few")).hasToString("{\"maps\":[],\"total\":1,\"matching\":0}");
         for (String query : List.of("limit=1001", "offset=-1", "offset=9999999999", "limit=1&limit=2")) {
-            assertFailure(readOnly().send("GET", "/p2p/maps/many?" + query, null), 400, "malformed_input");
+            assertFailure(node().send("GET", "/p2p/maps/many?" + query, null), 400, "malformed_input");
         }
     }
 
     @Test
     void remindersAreSearchedFilteredAndPaged() {
-        Reminders reminders = readOnly().node().reminders();
+        Reminders reminders = node().node().reminders();
         Instant now = Instant.now();
         Map.of("order-1", 3, "order-2", 2, "order-3", 1, "trial-1", -1)
                 .forEach((name, days) -> reminders
@@ -185,11 +183,11 @@ class NodeOperationsTests {
         assertThat(reminders("limit=2")).containsExactly("trial-1", "order-3");
         assertThat(reminders("state=overdue")).containsExactly("trial-1");
         assertThat(reminders("reminder=order-2")).containsExactly("order-2");
-        assertFailure(readOnly().send("GET", "/p2p/reminders/t?state=late", null), 400, "malformed_input");
+        assertFailure(node().send("GET", "/p2p/reminders/t?state=late", null), 400, "malformed_input");
     }
 
     private List<String> reminders(String query) {
-        return readOnly().json("/p2p/reminders/t?" + query).path("reminders").findValuesAsString("reminder");
+        return node().json("/p2p/reminders/t?" + query).path("reminders").findValuesAsString("reminder");
     }
 
     private HttpResponse<String> join(String contact) {

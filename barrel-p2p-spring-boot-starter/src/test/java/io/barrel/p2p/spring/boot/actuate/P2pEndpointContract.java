@@ -156,6 +156,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                              "overrunning": 0,
                              "next": "2026-01-02T03:04:05Z"}],
                  "total": 1, "matching": 1}""");
+        unrestricted = true;
         assertJson(get("/reminders/trial-ends"), """
                 {"topic": "trial-ends", "nodes": ["orders@b"],
                  "reminders": [
@@ -168,11 +169,13 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                  "lastRuns": [
                    {"reminder": "alice", "scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c",
                     "startedAt": "2026-01-02T03:04:05Z", "tookMillis": 1500, "attempt": 2, "error": "no paper",
-                    "givenUp": false}]}""");
+                    "givenUp": false}],
+                 "namesShown": true}""");
         assertJson(get("/maps"), "{'maps': [{'map': 'flags', 'entries': 1, 'hidden': 2}], 'total': 1, 'matching': 1}");
         assertJson(
                 get("/maps/flags"),
-                "{'map': 'flags', 'entries': [{'key': 'beta', 'value': '******'}], 'total': 1, 'matching': 1, 'valuesShown': false}");
+                "{'map': 'flags', 'entries': [{'key': 'beta', 'value': '******'}], 'total': 1, 'matching': 1, 'keysShown': true, 'valuesShown': false}");
+        unrestricted = false;
         assertJson(get("/connections"), """
                 {"connections": [{"node": "orders@b", "address": "10.0.0.2:9100", "via": [], "dialled": true, "active": true,
                    "assurance": "cookie_only", "incarnation": "9", "since": "2026-01-02T03:04:05Z", "rttMillis": 1.5,

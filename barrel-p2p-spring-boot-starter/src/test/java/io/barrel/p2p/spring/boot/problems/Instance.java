@@ -342,8 +342,9 @@ final class Instance {
     }
 
     static List<JsonNode> problems(ApplicationContext application) {
-        Object section =
-                application.getBean(EndpointOperations.class).call(OperationType.READ, "problems", null, Map.of());
+        Object section = application
+                .getBean(EndpointOperations.class)
+                .call(OperationType.READ, "problems", null, Map.of(), false);
         JsonNode lists = JSON.valueToTree(section);
         return Stream.of("problems", "advice")
                 .flatMap(list -> lists.required(list).valueStream())

@@ -108,7 +108,7 @@ class LimitProblemTests extends ProblemRows {
         broken = false;
         other.recurrences("tide", text -> new Tide());
         cluster.join(other.schedule("tides", "dover", Reminder.every(new Tide())));
-        assertThat(begins("warning", "topic:tides")).contains("dover");
+        assertThat(begins("warning", "topic:tides")).contains("tide:high").doesNotContain("dover");
         endsAfter("cancel the reminder", () -> cluster.join(other.cancel("tides", "dover")));
     }
 

@@ -53,6 +53,7 @@ class ReminderListenerTests {
                 List.of(Trials.class),
                 data,
                 "app.trials=trial-ends",
+                "management.endpoint.p2p.access=unrestricted",
                 "barrel.p2p.claim.arrival-timeout=0s")) {
             P2pReminders reminders = node.context.getBean(P2pReminders.class);
             Trials trials = node.context.getBean(Trials.class);

@@ -211,8 +211,8 @@ class RemindersAfterCommitTests {
         assertThat(ledger.read("tea")).isEqualTo(7);
         assertThat(stages).hasSize(2).allSatisfy(stage -> assertThat(stage).isCompletedExceptionally());
         assertThat(output)
-                .contains("Cannot schedule the reminder a of the topic unpaid")
-                .contains("Cannot cancel the reminder b of the topic unpaid");
+                .contains("Cannot schedule a reminder (a) of the topic unpaid")
+                .contains("Cannot cancel a reminder (b) of the topic unpaid");
     }
 
     @Test

@@ -633,7 +633,7 @@ class RemindersInOutboxTests {
                     cluster.stop(a.node);
                     assertThatIllegalStateException().isThrownBy(() -> a.cancel("b"));
                 }))
-                .withMessageContaining("Cannot schedule the reminder a");
+                .withMessageContaining("Cannot schedule a reminder of the topic");
 
         assertThat(table.read(null)).isEmpty();
     }

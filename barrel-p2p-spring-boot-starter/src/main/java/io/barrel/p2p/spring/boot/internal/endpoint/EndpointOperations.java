@@ -59,6 +59,11 @@ public final class EndpointOperations {
         add(new EndpointOperation(OperationType.READ, name, name, List.of(), call -> read.get()));
     }
 
+    /** As {@link #section}, for one that depends on the caller. */
+    public void sectionByCaller(String name, Function<OperationCall, ? extends OperationResponseBody> read) {
+        add(new EndpointOperation(OperationType.READ, name, name, List.of(), read::apply));
+    }
+
     /** As {@link #section}, for a list that has search and pages over HTTP. */
     public void pagedSection(String name, Function<Paging, ? extends OperationResponseBody> read) {
         add(new EndpointOperation(OperationType.READ, name, name, List.of(), call -> read.apply(Paging.of(call))));
@@ -172,10 +177,11 @@ public final class EndpointOperations {
      * such as {@code store/export}.
      *
      * @param rest the path after the section; null if it ends there
+     * @param seesData whether the caller may see map keys and reminder names
      * @return null if the operation has no result
      */
     public @Nullable OperationResponseBody call(
-            OperationType type, String section, @Nullable String rest, Map<String, ?> parameters) {
+            OperationType type, String section, @Nullable String rest, Map<String, ?> parameters, boolean seesData) {
         String name = OperationCall.text(parameters, NAME);
         if (rest != null && name != null && !name.equals(rest)) {
             throw P2pOperationException.badRequest(
@@ -187,7 +193,9 @@ public final class EndpointOperations {
         if (operation == null) {
             throw unknown(type, section, entry);
         }
-        return operation.work().apply(new OperationCall(Objects.requireNonNullElse(entry, ""), parameters, true));
+        return operation
+                .work()
+                .apply(new OperationCall(Objects.requireNonNullElse(entry, ""), parameters, true, seesData));
     }
 
     private P2pOperationException unknown(OperationType type, String section, @Nullable String entry) {

@@ -13,8 +13,10 @@ public final class OperationCall {
     private final String entry;
     private final Map<String, ?> parameters;
     private final boolean overHttp;
+    private final boolean seesData;
 
-    public OperationCall(String entry, Map<String, ?> parameters, boolean overHttp) {
+    public OperationCall(String entry, Map<String, ?> parameters, boolean overHttp, boolean seesData) {
+        this.seesData = seesData;
         this.overHttp = overHttp;
         this.entry = entry;
         this.parameters = parameters;
@@ -28,6 +30,28 @@ public final class OperationCall {
     /** Whether it came over HTTP, where the response can be a download; false over JMX. */
     public boolean isOverHttp() {
         return overHttp;
+    }
+
+    /** Whether the caller may see map keys and reminder names. */
+    public boolean seesData() {
+        return seesData;
+    }
+
+    /**
+     * Refuses to search map keys or reminder names for a caller who may not see them: the count would give them away.
+     *
+     * @param selector the parameter that selects one of them
+     * @throws P2pOperationException if such a caller has given it, or {@code search}
+     */
+    public void checkSearch(String selector) {
+        String search = optional("search");
+        if (!seesData && (optionalKey(selector) != null || (search != null && !search.isEmpty()))) {
+            throw new P2pOperationException(
+                    403,
+                    "not_permitted",
+                    "Only callers who may operate this node can search map keys and reminder names, unless"
+                            + " barrel.p2p.map.show-values is true.");
+        }
     }
 
     /**

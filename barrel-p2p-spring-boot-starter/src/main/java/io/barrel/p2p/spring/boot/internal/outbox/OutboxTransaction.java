@@ -176,7 +176,7 @@ final class OutboxTransaction implements TransactionSynchronization {
                 apply(call, i < beforeCompletion);
             } else if (call.hasRow && status == STATUS_UNKNOWN) {
                 String message = "It is not known whether the transaction was committed. If it was, its row in the"
-                        + " outbox will " + call.change.what() + ". " + Transactions.UNKNOWN_OUTCOME_HINT;
+                        + " outbox will " + call.change.forLog() + ". " + Transactions.UNKNOWN_OUTCOME_HINT;
                 reporter.report(message, null);
                 call.result.completeExceptionally(new IllegalStateException(message));
             } else {
@@ -209,7 +209,7 @@ final class OutboxTransaction implements TransactionSynchronization {
             log.atWarn()
                     .log(
                             "A future was cancelled after the commit had begun: this node will {} anyway",
-                            call.change.what());
+                            call.change.forLog());
         }
         CompletableFuture<Applied> applied = reminders.apply(call.change, call.prepared);
         relay.onCommitted(new OutboxTable.Row(call.id, call.prepared.entry()), applied);
@@ -226,8 +226,10 @@ final class OutboxTransaction implements TransactionSynchronization {
 
     private void fail(Call<?> call, Throwable failure, boolean isLeftInTable) {
         Throwable cause = Futures.cause(failure);
-        String message = "The transaction was committed, but this node could not " + call.change.what()
-                + (isLeftInTable ? ". Its row stays in the outbox, and takes effect later" : "");
+        String failed = "The transaction was committed, but this node could not ";
+        String outcome = isLeftInTable ? ". Its row stays in the outbox, and takes effect later" : "";
+        reporter.report(failed + call.change.forLog() + outcome, cause);
+        String message = failed + call.change.what() + outcome;
         reminders.onFailed(call.change, message + ": " + cause.getMessage(), cause);
         call.result.completeExceptionally(isLeftInTable ? new IllegalStateException(message, cause) : cause);
     }

@@ -113,7 +113,7 @@ public final class ReminderOutbox {
                             .log(
                                     "The call to {} is not in the outbox, because its transaction {}: it is lost if the"
                                             + " process dies right after the commit. {} This is logged once",
-                                    change.what(),
+                                    change.forLog(),
                                     reason,
                                     FIX);
                 }

@@ -63,12 +63,20 @@ function details(map) {
         update(_, answers) {
             const page = answers[path()];
             if (page) {
+                entries.element.hidden = page.keysShown === false;
                 entries.updatePage(page.entries.map((entry) => ({...entry, shown: page.valuesShown})), page.matching, answers);
                 render(below, ...toolbar(answers, put(map)),
-                    element("p", {class: "remark"}, page.valuesShown ? "" : prose("Values are hidden unless barrel.p2p.map.show-values is true.")));
+                    element("p", {class: "remark"}, remark(page)));
             }
         },
     };
+}
+
+function remark({keysShown, valuesShown}) {
+    if (keysShown === false) {
+        return prose("Keys are shown only to operators, unless barrel.p2p.map.show-values is true.");
+    }
+    return valuesShown ? "" : prose("Values are hidden unless barrel.p2p.map.show-values is true.");
 }
 
 function put(map) {

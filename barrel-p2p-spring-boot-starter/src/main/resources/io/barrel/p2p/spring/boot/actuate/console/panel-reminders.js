@@ -8,7 +8,7 @@ import {actions} from "./operation.js";
 import {searched} from "./pager.js";
 import {attempts, causes, lastRuns, running, schedule, shortError} from "./runs.js";
 import {detailsOf, Table} from "./table.js";
-import {BLANK, facts, mark, names, someNames} from "./text.js";
+import {BLANK, facts, mark, names, prose, someNames} from "./text.js";
 
 export const reminders = {
     id: "reminders",
@@ -76,14 +76,18 @@ function details(topic) {
     const above = element("div", {class: "stack"});
     const below = element("div");
     const runs = lastRuns("topic");
+    const why = element("p", {class: "remark", hidden: ""},
+        prose("Reminders and their runs are shown only to operators, unless barrel.p2p.map.show-values is true."));
     return {
-        element: element("div", {class: "stack"}, above, all.element, runs.element, below),
+        element: element("div", {class: "stack"}, above, why, all.element, runs.element, below),
         reads: () => [path()],
         update({nodes}, answers) {
             render(above, advice(answers, "reminders", topic));
             render(below, facts([["Topic", topic], ["Handled by", names(nodes)]]));
             const page = answers[path()];
             if (page) {
+                why.hidden = page.namesShown !== false;
+                all.element.hidden = runs.element.hidden = !why.hidden;
                 all.updatePage(page.reminders, page.matching, answers);
                 runs.update(page.lastRuns, answers);
             }
