@@ -23,7 +23,7 @@ barrel:
   p2p:
     cluster-name: sample
     scope: application
-    cookie: sample-only-choose-a-secret-of-your-own
+    # Without barrel.p2p.cookie, the node and its page listen on loopback only.
     listen-port: ${server.port}
     # What the pages of the other nodes tell of this one: the port of its own page, and the process to kill.
     metadata:

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodeName its name; null to derive one at first start and keep it in {@code data-dir/node.name}
  * @param namePrefix prefix of a derived name, such as the name of the application
  * @param clusterName nodes of other clusters are refused
- * @param bindAddress address the UDP socket is bound to
+ * @param bindAddress address the UDP socket is bound to; null for all interfaces, or for loopback if the node has
+ *     {@linkplain io.barrel.p2p.security.Cookie#PLACEHOLDER no secret}
  * @param listenPort its port, 0 for any free one
  * @param advertiseHost host that peers dial, an IPv6 address without brackets; null for the address of the network card
  *     that has the default route, or else the one of this host that is most likely to be reached
@@ -65,7 +66,7 @@ public record BarrelP2pConfig(
         @Nullable NodeId nodeName,
         String namePrefix,
         String clusterName,
-        String bindAddress,
+        @Nullable String bindAddress,
         int listenPort,
         @Nullable String advertiseHost,
         int advertisePort,
@@ -170,7 +171,7 @@ public record BarrelP2pConfig(
         private @Nullable NodeId nodeName;
         private String namePrefix = "node";
         private String clusterName = "default";
-        private String bindAddress = "0.0.0.0";
+        private @Nullable String bindAddress;
         private int listenPort = 0;
         private @Nullable String advertiseHost;
         private int advertisePort = 0;
@@ -218,7 +219,7 @@ public record BarrelP2pConfig(
         }
 
         /** Sets {@link BarrelP2pConfig#bindAddress}. */
-        public Builder bindAddress(String bindAddress) {
+        public Builder bindAddress(@Nullable String bindAddress) {
             this.bindAddress = bindAddress;
             return this;
         }

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.io.address.LocalAddresses;
+import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.node.PatientNodes;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -39,7 +41,13 @@ class LoopbackBindingTests extends LocalNodesTest {
 
     private LocalNode startWithSeed(String name, DatagramSocket seed) {
         PeerAddress address = new PeerAddress(seed.getLocalAddress().getHostAddress(), seed.getLocalPort());
-        return start(name, builder -> builder.bindAddress("127.0.0.1").contactNodes(List.of(address.toString())));
+        return start(
+                name,
+                builder -> builder.auth(PatientNodes.auth()
+                                .cookie(Cookie.of("a secret"))
+                                .build())
+                        .bindAddress("127.0.0.1")
+                        .contactNodes(List.of(address.toString())));
     }
 
     private static String notJoined(LocalNode node) {

@@ -63,6 +63,6 @@ class SimultaneousStartTests extends LocalNodesTest {
         assertThat(logged.events())
                 .filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .allMatch(message -> message.startsWith("Problem public_cookie"));
+                .isEmpty();
     }
 }

@@ -45,6 +45,16 @@ public final class DnsDiscovery extends GradualDiscovery {
     }
 
     /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public List<ContactSpec.Dns> names() {
+        return names;
+    }
+
+    /**
      * The nodes behind the names, in their order.
      *
      * @throws IOException naming a name, if none resolves; if only some do not, those are logged

@@ -26,6 +26,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,11 +45,11 @@ import org.slf4j.LoggerFactory;
  * <p>Blocks on the file system; one thread at a time, as every backend.
  *
  * <p>The file is {@code <node>.endpoint}, at most 1 KiB, with the lines {@code barrel-p2p endpoint 1}, {@code node
- * <name>} and {@code address <host>:<port>}. A name with an upper-case letter or more than 200 bytes is shortened and
- * gets a tilde and a digest, for file systems that ignore case. A node without write access finds others, but is not
- * found. Members delete files that are a day older than their own if the node is not in the member list and does not
- * answer. Ages are compared between files, so clock differences do not matter. Any file may be deleted: a running node
- * writes its own again.
+ * <name>} and {@code address <host>:<port>}. On Linux, a line {@code host <digest>} follows. A name with an upper-case
+ * letter or more than 200 bytes is shortened and gets a tilde and a digest, for file systems that ignore case. A node
+ * without write access finds others, but is not found. Members delete files that are a day older than their own if the
+ * node is not in the member list and does not answer. Ages are compared between files, so clock differences do not
+ * matter. Any file may be deleted: a running node writes its own again.
  */
 public final class FileDiscovery extends GradualDiscovery {
 
@@ -168,6 +169,25 @@ public final class FileDiscovery extends GradualDiscovery {
     @Override
     public void withdraw(NodeId node) throws IOException {
         Files.deleteIfExists(fileOf(node));
+    }
+
+    /**
+     * A file that a node of another host has renewed within the last half hour.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Optional<Path> fileOfAnotherHost() throws IOException {
+        for (Entry file : files.fresh(self == null ? null : fileOf(self))) {
+            try {
+                if (EndpointFile.isOfAnotherHost(read(file.file()), nameOf(file))) {
+                    return Optional.of(file.file());
+                }
+            } catch (IOException | MalformedInputException e) {
+                LOG.debug("The host of {} is unknown: {}", file.file(), FileProblem.of(e));
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -134,7 +134,13 @@ public final class StaticDiscovery extends GradualDiscovery {
         return !names.isEmpty();
     }
 
-    private List<ContactSpec> specs() throws IOException {
+    /**
+     * The contacts as they are written.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public List<ContactSpec> specs() throws IOException {
         List<ContactSpec> specs = new ArrayList<>(contacts);
         if (topology != null) {
             specs.addAll(parse(topology, lines(topology)));

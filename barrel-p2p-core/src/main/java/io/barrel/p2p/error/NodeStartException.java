@@ -61,6 +61,13 @@ public final class NodeStartException extends RuntimeException {
         /** The data directory last ran with another database, or the tables are of a later version. */
         DATABASE_MISMATCH,
         /** The data directory must be compared with the database, which is down or read-only. */
-        DATABASE_UNAVAILABLE
+        DATABASE_UNAVAILABLE,
+        /**
+         * The node has no secret and a setting reaches beyond its host, or a property that guards access is misspelled
+         * or empty.
+         *
+         * @since 0.1.0+10
+         */
+        UNSAFE_CONFIGURATION
     }
 }

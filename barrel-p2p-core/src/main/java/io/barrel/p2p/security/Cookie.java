@@ -11,7 +11,10 @@ import javax.crypto.Mac;
 /** The secret that all nodes of a cluster share. Its text never appears in {@code toString}, logs or errors. */
 public final class Cookie {
 
-    /** The well-known default, which gives no protection. */
+    /**
+     * The well-known default, which is no secret. Unless it is {@linkplain TrustMode#STRICT strict}, a node with this
+     * cookie listens on loopback only, and does not start if a setting reaches beyond its host.
+     */
     public static final Cookie PLACEHOLDER = of("barrel_p2p");
 
     private final byte[] secret;

@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.FileDiscovery;
-import io.barrel.p2p.security.AuthConfig;
-import io.barrel.p2p.security.Cookie;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,9 +17,6 @@ public class Chat {
         BarrelP2pConfig config = BarrelP2pConfig.builder()
                 .dataDir(Path.of(args[0]))
                 .discovery(List.of(new FileDiscovery(Path.of("contacts"))))
-                .auth(AuthConfig.builder()
-                        .cookie(Cookie.of("choose-a-secret-of-your-own"))
-                        .build())
                 .build();
 
         try (BarrelP2p node = BarrelP2p.create(config)) {

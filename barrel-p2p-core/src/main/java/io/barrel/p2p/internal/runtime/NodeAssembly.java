@@ -5,7 +5,6 @@ import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
 import io.barrel.p2p.internal.runtime.engine.JavaModules;
 import io.barrel.p2p.internal.runtime.engine.NodeContext;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
@@ -14,13 +13,9 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Assembles and starts one run of a node. */
 final class NodeAssembly {
-
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.NodeAssembly");
 
     private NodeAssembly() {}
 
@@ -32,11 +27,7 @@ final class NodeAssembly {
     static NodeEngine start(SharedState shared, Capabilities capabilities, Consumer<Throwable> onFailure) {
         BarrelP2pConfig config = shared.config;
         JavaModules.require(config.tls().source() == null);
-        DiscoveryChain discovery = discovery(config);
-        if (config.auth().cookie().isPlaceholder()) {
-            log.atInfo().log("The cookie is the public default: set barrel.p2p.cookie before this node joins others");
-        }
-        NodeContext context = new NodeContext(shared, capabilities, discovery, onFailure);
+        NodeContext context = new NodeContext(shared, capabilities, backends(config), onFailure);
         try {
             NodeEngine engine = new NodeEngine(context);
             capabilities.runOn(context.threads());
@@ -48,7 +39,7 @@ final class NodeAssembly {
         }
     }
 
-    private static DiscoveryChain discovery(BarrelP2pConfig config) {
+    private static List<DiscoveryBackend> backends(BarrelP2pConfig config) {
         List<DiscoveryBackend> backends = new ArrayList<>();
         List<ContactSpec> contacts = new ArrayList<>();
         for (String contact : config.contactNodes()) {
@@ -58,7 +49,7 @@ final class NodeAssembly {
             backends.add(new StaticDiscovery(contacts));
         }
         backends.addAll(config.discovery());
-        return new DiscoveryChain(backends);
+        return backends;
     }
 
     private static ContactSpec parse(String contact, int defaultPort) {

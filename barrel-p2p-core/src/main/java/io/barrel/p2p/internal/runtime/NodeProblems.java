@@ -5,7 +5,6 @@ import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
-import io.barrel.p2p.internal.io.address.LocalAddresses;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
@@ -13,6 +12,7 @@ import io.barrel.p2p.internal.runtime.join.ContactResults;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
+import io.barrel.p2p.security.TrustMode;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class NodeProblems {
         whileRunning(Duration.ZERO, NodeProblems::withoutPeers);
         whileRunning(Duration.ZERO, this::cannotSynchronize);
         whileRunning(STARTUP_GRACE, this::stillSynchronizing);
-        whileRunning(Duration.ZERO, this::publicCookie);
+        whileRunning(Duration.ZERO, engine -> publicCookie());
         whileRunning(Duration.ZERO, this::archivedCodec);
         whileRunning(STARTUP_GRACE, engine -> isLast(engine) ? Stream.empty() : engine.discoveryProblems());
     }
@@ -118,9 +118,9 @@ final class NodeProblems {
 
     private static String checkNetwork(NodeEngine engine) {
         if (engine.contactResults().boundToLoopback()) {
-            return "To reach other hosts, remove barrel.p2p.bind-address, or set it to an IP address of this host that"
-                    + " is not a loopback address. Debian and Ubuntu resolve a host's own name to loopback. If all"
-                    + " nodes are on this host, check that the others run.";
+            return "To reach other hosts, set barrel.p2p.cookie. Also remove barrel.p2p.bind-address, or set it to an"
+                    + " IP address of this host that is not a loopback address. Debian and Ubuntu resolve a host's own"
+                    + " name to loopback. If all nodes are on this host, check that the others run.";
         }
         return "Check that the other nodes run, and repair those that crash. If they run, check that"
                 + " barrel.p2p.contact-nodes or the discovery names their listen ports, and that UDP"
@@ -167,20 +167,18 @@ final class NodeProblems {
                 null, "This node fires no reminders and starts no jobs until it is synchronized: " + why + ".", fix));
     }
 
-    private Stream<Problem> publicCookie(NodeEngine engine) {
+    private Stream<Problem> publicCookie() {
         AuthConfig auth = shared.config.auth();
-        boolean current = auth.cookie().isPlaceholder();
-        if (!(current || auth.previousCookies().stream().anyMatch(Cookie::isPlaceholder)) || !isDeployed(engine)) {
+        if (auth.cookie().isPlaceholder()
+                || auth.trustMode() == TrustMode.STRICT
+                || !auth.previousCookies().contains(Cookie.PLACEHOLDER)) {
             return Stream.empty();
         }
         return Stream.of(ProblemCode.PUBLIC_COOKIE.warning(
                 null,
-                "This node accepts the default cookie, which is public. Unless the cluster is strict, anybody who"
-                        + " reaches its UDP port can join, and read and change its data.",
-                current
-                        ? "Set barrel.p2p.cookie to the same secret on all nodes. During a rolling update, also set"
-                                + " barrel.p2p.previous-cookies=barrel_p2p, or the old nodes refuse the new ones."
-                        : "Remove it from barrel.p2p.previous-cookies as soon as all nodes have the new cookie."));
+                "This node still accepts the default cookie, which is public. Anybody who reaches its UDP port can"
+                        + " join, and read and change its data.",
+                "Remove it from barrel.p2p.previous-cookies as soon as all nodes have the new cookie."));
     }
 
     private Stream<Problem> archivedCodec(NodeEngine engine) {
@@ -191,17 +189,5 @@ final class NodeProblems {
                         "The QUIC codec " + codec + " is archived, and gets no security fixes.",
                         "For production, replace the starter with barrel-p2p-spring-boot-starter-netty-quic. Without"
                                 + " Spring, replace the core with barrel-p2p-netty-quic."));
-    }
-
-    /** Whether the node knows another one, or waits for others at a fixed port of a public address. */
-    private boolean isDeployed(NodeEngine engine) {
-        return !shared.runtime.isForTests()
-                && (Stream.of(MemberStatus.values())
-                                        .mapToInt(engine.roster()::count)
-                                        .sum()
-                                > 1
-                        || (shared.config.listenPort() != 0
-                                && LocalAddresses.isPublic(
-                                        engine.info().self().address().host())));
     }
 }

@@ -3,6 +3,7 @@ package io.barrel.p2p.test.faults;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

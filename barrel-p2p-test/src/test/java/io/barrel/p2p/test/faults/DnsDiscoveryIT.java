@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.test.faults.NodeLog.Explained;
 import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.barrel.p2p.test.faults;
 
 import io.barrel.p2p.test.faults.Leaders.Grant;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import io.barrel.testsupport.Namespaces;
 import java.util.List;
 
 /**

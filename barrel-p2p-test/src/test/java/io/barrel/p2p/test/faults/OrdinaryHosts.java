@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.test.faults.NamespaceNetwork.Host;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

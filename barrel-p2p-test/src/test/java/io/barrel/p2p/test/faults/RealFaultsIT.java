@@ -3,6 +3,7 @@ package io.barrel.p2p.test.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

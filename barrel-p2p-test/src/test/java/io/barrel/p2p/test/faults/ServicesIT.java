@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.test.faults.NodeLog.Explained;
 import io.barrel.p2p.test.faults.NodeServices.Offered;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Namespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.SpringProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.StringUtils;
 
 /**
  * Allows the same command to be started several times in one directory. Each process gets the lowest free number as
@@ -37,6 +38,11 @@ final class FreeSlot implements EnvironmentPostProcessor, Ordered {
         FileLocks.alone(directory, () -> {
             Map<String, Object> found = new HashMap<>(Map.of("sample.slot", claim(directory)));
             environment.getPropertySources().addFirst(new MapPropertySource("freeSlot", found));
+            if (!StringUtils.hasText(environment.getProperty("barrel.p2p.cookie"))
+                    && !environment.containsProperty("server.address")) {
+                // The page has no login, so it stays on this host for as long as the node does.
+                found.put("server.address", "127.0.0.1");
+            }
             claim(directory, FreePorts.TCP, "server.address", "server.port", environment, found);
             claim(directory, FreePorts.UDP, "barrel.p2p.bind-address", "barrel.p2p.listen-port", environment, found);
         });

@@ -29,7 +29,6 @@ public enum ProblemCode {
     // Configuration
     CONFIGURATION_IGNORED("node"),
     GUARANTEE_WEAKENED("node"),
-    PROPERTY_UNREADABLE("node"),
     CODEC_ARCHIVED("node"),
     NAME_CONFLICT("scope"),
     EVICTIONS_LOCAL("caches"),

@@ -12,16 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The name of this host and the addresses at which others can reach it, as far as the host itself knows. */
 public final class LocalAddresses {
-
-    /** The unicast blocks of IPv4 that RFC 6890 lists as not global. */
-    private static final Pattern NOT_GLOBAL =
-            Pattern.compile("(0|10|127|100\\.(6[4-9]|[7-9]\\d|1[01]\\d|12[0-7])|169\\.254|172\\.(1[6-9]|2\\d|3[01])"
-                    + "|192\\.(168|0\\.[02])|198\\.(1[89]|51\\.100)|203\\.0\\.113|2[45]\\d)\\..*");
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String UNKNOWN_HOST = "localhost";
@@ -239,10 +233,5 @@ public final class LocalAddresses {
             // Binding will fail and report it.
             return false;
         }
-    }
-
-    /** Whether a host is an IP address that the Internet routes; false for a name. */
-    public static boolean isPublic(String host) {
-        return host.matches("[0-9.]+") ? !NOT_GLOBAL.matcher(host).matches() : host.matches("[23]\\p{XDigit}{3}:.*");
     }
 }

@@ -89,6 +89,16 @@ public final class EndpointDirectory {
         return files;
     }
 
+    /** The files of nodes that probably run, compared with this node's own file, or else with the newest. */
+    public List<Entry> fresh(@Nullable Path localFile) throws IOException {
+        List<Entry> files = toTry(localFile);
+        Entry own = localFile == null ? null : entry(localFile);
+        Entry latest = own != null ? own : files.stream().max(OLDEST_FIRST).orElse(null);
+        return files.stream()
+                .filter(entry -> latest != null && !entry.isOlderThan(FRESH, latest))
+                .toList();
+    }
+
     /** Some files written so long before this node's own that their nodes may be gone; may be empty. */
     public List<Entry> outdated(Path localFile) throws IOException {
         Entry latest = entry(localFile);

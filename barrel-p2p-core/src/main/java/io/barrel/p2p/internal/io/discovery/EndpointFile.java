@@ -7,17 +7,20 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The text of an endpoint file, three lines:
+ * The text of an endpoint file:
  *
  * <pre>
  * barrel-p2p endpoint 1
  * node orders@host-1
  * address 10.0.0.7:9100
+ * host 5d41402abc4b2a76
  * </pre>
  *
- * Further lines are ignored, so that a later version may add some.
+ * The last line is optional. It has the {@link ThisHost#id} of the writer, because a loopback address does not tell
+ * its host. Further lines are ignored, so that a later version may add some.
  */
 public final class EndpointFile {
 
@@ -27,6 +30,7 @@ public final class EndpointFile {
     private static final String HEADER = "barrel-p2p endpoint 1";
     private static final String NODE = "node ";
     private static final String ADDRESS = "address ";
+    private static final String HOST = "host ";
 
     private EndpointFile() {}
 
@@ -36,7 +40,28 @@ public final class EndpointFile {
     }
 
     public static String format(Peer peer) {
-        return HEADER + '\n' + NODE + peer.node() + '\n' + ADDRESS + peer.address() + '\n';
+        return HEADER
+                + '\n'
+                + NODE
+                + peer.node()
+                + '\n'
+                + ADDRESS
+                + peer.address()
+                + '\n'
+                + ThisHost.id().map(id -> HOST + id + '\n').orElse("");
+    }
+
+    /**
+     * Whether another host has written that text. May block to resolve a name.
+     *
+     * @throws MalformedInputException as {@link #parse} does
+     */
+    public static boolean isOfAnotherHost(String text, String fileName) {
+        String address = parse(text, fileName).address().host();
+        Optional<String> writer =
+                text.lines().filter(line -> line.startsWith(HOST)).findFirst();
+        Optional<String> reader = ThisHost.id().map(HOST::concat);
+        return writer.isPresent() && reader.isPresent() ? !writer.equals(reader) : !ThisHost.has(address);
     }
 
     /**

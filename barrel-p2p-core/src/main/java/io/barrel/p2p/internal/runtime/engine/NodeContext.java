@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.base.framing.Session;
@@ -96,15 +97,18 @@ public final class NodeContext {
     /**
      * Opens everything in the order of its dependencies. If a step fails, nothing stays open.
      *
+     * @param backends all sources of seed nodes, in their order
      * @param failed called on any thread when an unexpected error has cut the node's own work short
      */
     public NodeContext(
-            SharedState shared, Capability capabilities, DiscoveryChain discovery, Consumer<Throwable> failed) {
+            SharedState shared, Capability capabilities, List<DiscoveryBackend> backends, Consumer<Throwable> failed) {
         this.shared = shared;
         this.config = shared.config;
         this.runtime = shared.runtime;
         this.capabilities = capabilities;
-        this.discovery = discovery;
+        this.discovery = new DiscoveryChain(backends);
+        LoopbackGuard guard = new LoopbackGuard(config, runtime, backends);
+        guard.checkSettings();
         SecureRandom random = runtime.secureRandom();
         this.data = DataDirectory.open(config.dataDir());
         EntryStore entries = runtime.store(config.dataDir());
@@ -125,11 +129,12 @@ public final class NodeContext {
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew()),
                     runtime.clock().instant().get(ChronoField.MICRO_OF_SECOND) % 1_000));
 
-            this.bound = runtime.bind(transportConfig(failed));
+            this.bound = runtime.bind(transportConfig(guard.bindAddress(), failed));
             this.transport = bound.transport();
             opened = transport;
             this.loop = transport.loop();
-            this.address = advertised(node);
+            this.address = advertised(node, guard.advertiseHost(), guard.bindAddress());
+            guard.checkDirectories(self());
 
             this.trust = FileTrustStore.open(
                     keyDir().resolve("trusted"), config.auth().maxPins(), runtime.clock());
@@ -232,9 +237,9 @@ public final class NodeContext {
         return address.self();
     }
 
-    private TransportConfig transportConfig(Consumer<Throwable> failed) {
+    private TransportConfig transportConfig(String bindAddress, Consumer<Throwable> failed) {
         return new TransportConfig(
-                config.bindAddress(),
+                bindAddress,
                 config.listenPort(),
                 keys.certificate().privateKey(),
                 keys.certificate().x509(),
@@ -314,12 +319,12 @@ public final class NodeContext {
         return configured == null ? config.dataDir().resolve("quic") : configured;
     }
 
-    private SelfAddress advertised(NodeId node) {
-        String host = LocalAddresses.ofThisHost().advertiseHost(config.advertiseHost(), config.bindAddress());
+    private SelfAddress advertised(NodeId node, @Nullable String configured, String bindAddress) {
+        String host = LocalAddresses.ofThisHost().advertiseHost(configured, bindAddress);
         int port = config.advertisePort();
         PeerAddress address =
                 new PeerAddress(host, port == 0 ? transport.boundAddress().port() : port);
-        boolean chosen = config.advertiseHost() != null || !LocalAddresses.isWildcard(config.bindAddress());
+        boolean chosen = configured != null || !LocalAddresses.isWildcard(bindAddress);
         return new SelfAddress(new Peer(node, address), chosen);
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalAddressesTests {
@@ -232,20 +231,5 @@ class LocalAddressesTests {
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(literal, e);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "172.32.0.1, true",
-        "2a00::1, true",
-        "172.31.0.1, false",
-        "100.64.0.1, false",
-        "192.168.1.2, false",
-        "127.0.0.1, false",
-        "fd00::1, false",
-        "host, false"
-    })
-    void onlyGlobalAddressesArePublic(String host, boolean expected) {
-        assertThat(LocalAddresses.isPublic(host)).isEqualTo(expected);
     }
 }

@@ -63,7 +63,8 @@ class FileDiscoveryTests {
         new FileDiscovery(directory).announce(A);
 
         assertThat(directory.resolve("a@h1.endpoint"))
-                .hasContent("barrel-p2p endpoint 1\nnode a@h1\naddress h1:9101\n");
+                .content()
+                .matches("barrel-p2p endpoint 1\nnode a@h1\naddress h1:9101\n(host [0-9a-f]{16}\n)?");
         assertThat(files()).containsExactly("a@h1.endpoint");
     }
 

@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * As {@code @ConditionalOnBooleanProperty}, which compares text, but converts the values as binding does. A blank value
- * is missing, and one that is not a boolean is false.
+ * is missing, and one that is not a boolean stops the start.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -1,5 +1,8 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.io.discovery.ThisHost;
+import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
@@ -7,6 +10,7 @@ import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /** Creates or checks the tables of the enabled parts: after the application's migrations and before the node starts. */
@@ -14,12 +18,15 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoClo
 
     private final Database database;
     private final JdbcProperties properties;
+    private final Supplier<BarrelP2pConfig> config;
     private final boolean grantsLeases;
 
     /** Creates an initializer; {@code grantsLeases} is false if that part is off, or there is another arbiter. */
-    JdbcSchemaInitializer(Database database, JdbcProperties properties, boolean grantsLeases) {
+    JdbcSchemaInitializer(
+            Database database, JdbcProperties properties, Supplier<BarrelP2pConfig> config, boolean grantsLeases) {
         this.database = database;
         this.properties = properties;
+        this.config = config;
         this.grantsLeases = grantsLeases;
     }
 
@@ -30,6 +37,14 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoClo
             return;
         }
         database.dialect();
+        // Before any table is written, and so before the node checks its own settings.
+        if (LoopbackGuard.refusesOtherHosts(config.get())) {
+            for (String host : database.hosts()) {
+                if (!ThisHost.has(host)) {
+                    throw LoopbackGuard.refusal("barrel.p2p.jdbc.enabled uses a database on the host " + host);
+                }
+            }
+        }
         Schema schema = new Schema(database);
         InitializeSchema when = properties.initializeSchema();
         boolean create = when == InitializeSchema.ALWAYS

@@ -21,10 +21,11 @@ final class NodeConfigMapper {
      */
     static BarrelP2pConfig.Builder of(P2pProperties properties) {
         AdvertisedAddress advertised = AdvertisedAddress.parse(properties.advertiseAddress());
+        String bindAddress = properties.bindAddress();
         return BarrelP2pConfig.builder()
                 .nodeName(nodeName(properties.nodeName()))
                 .clusterName(properties.clusterName())
-                .bindAddress(UserText.value(properties.bindAddress()))
+                .bindAddress(bindAddress == null ? null : UserText.value(bindAddress))
                 .listenPort(properties.listenPort())
                 .advertiseHost(advertised.host())
                 .advertisePort(advertised.port())

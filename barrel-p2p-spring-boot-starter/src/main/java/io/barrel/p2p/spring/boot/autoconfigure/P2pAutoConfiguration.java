@@ -19,7 +19,6 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
 import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.spring.boot.internal.support.Switches;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
 import java.time.Duration;
@@ -185,12 +184,7 @@ public final class P2pAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "p2pEngineLifecycle")
     P2pEngineLifecycle p2pEngineLifecycle(BarrelP2p node, ApplicationContext context) {
-        Environment environment = context.getEnvironment();
-        for (String name : OnSwitchCondition.UNBOUND_IF_OFF) {
-            Switches.problem(environment, name)
-                    .ifPresent(problem -> node.problems().raise(problem));
-        }
-        return new P2pEngineLifecycle(node, context.getClassLoader(), shutdownPhase(environment));
+        return new P2pEngineLifecycle(node, context.getClassLoader(), shutdownPhase(context.getEnvironment()));
     }
 
     @Bean

@@ -89,8 +89,12 @@ public final class P2pJdbcAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     JdbcSchemaInitializer p2pSchemaInitializer(
-            Database database, JdbcProperties properties, ObjectProvider<LeaseArbiter> arbiter) {
-        return new JdbcSchemaInitializer(database, properties, arbiter.getIfAvailable() instanceof JdbcLeaseArbiter);
+            Database database,
+            JdbcProperties properties,
+            ObjectProvider<BarrelP2pConfig> config,
+            ObjectProvider<LeaseArbiter> arbiter) {
+        return new JdbcSchemaInitializer(
+                database, properties, config::getObject, arbiter.getIfAvailable() instanceof JdbcLeaseArbiter);
     }
 
     /** Customizers do not reach a configuration that the application builds itself. */

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.spring.boot.internal.support.MissingUnit;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -29,8 +31,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertyResolver;
 
 /**
- * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, a variable
- * that is not set stops the start, and a comment or a missing unit causes a warning. No message quotes a cookie.
+ * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, unless the
+ * default would admit more callers. A variable that is not set or not expanded stops the start, and a comment or a
+ * missing unit causes a warning. No message quotes a cookie.
  */
 final class PropertyBindHandler extends AbstractBindHandler {
 
@@ -39,6 +42,10 @@ final class PropertyBindHandler extends AbstractBindHandler {
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(P2pProperties.PREFIX);
     private static final ConfigurationPropertyName COOKIE = PREFIX.append("cookie");
     private static final ConfigurationPropertyName PREVIOUS_COOKIES = PREFIX.append("previous-cookies");
+    private static final ConfigurationPropertyName TRUST_MODE =
+            ConfigurationPropertyName.of(AccessProperties.TRUST_MODE);
+    private static final ConfigurationPropertyName ROLES = ConfigurationPropertyName.of(AccessProperties.ROLES);
+    private static final Set<String> DIRECTORIES = Set.of("data-dir", "auth.key-dir", "tls.cert-dir", "discovery.dir");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}:]+)}");
 
     /** A value that is only a placeholder, named as a variable or a property is. Any other may be the secret itself. */
@@ -66,15 +73,38 @@ final class PropertyBindHandler extends AbstractBindHandler {
 
     @Override
     public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-        // A list cannot be bound if one of its elements is missing: empty elements are left out by the code that reads
-        // the list.
-        if (PREFIX.isAncestorOf(name)
-                && written(name, context) instanceof String text
-                && isEmpty(name, text)
-                && !name.isLastElementIndexed()) {
-            return null;
+        if ((PREFIX.isAncestorOf(name) || name.equals(ROLES)) && written(name, context) instanceof CharSequence text) {
+            // Spring replaces placeholders only in strings, and not in the content of a mounted file.
+            String value =
+                    text instanceof String string && !name.equals(ROLES) ? resolve(name, string) : text.toString();
+            if (name.equals(TRUST_MODE) || name.equals(ROLES)) {
+                requireValue(name, variables.resolvePlaceholders(value));
+            } else if (UserText.strip(value).isEmpty()) {
+                // A list cannot be bound if one of its elements is missing: empty elements are left out by the code
+                // that reads the list.
+                if (text instanceof String && !name.isLastElementIndexed()) {
+                    return null;
+                }
+            } else if (name.equals(COOKIE)) {
+                new ShellSyntax(variables).checkCookie(text.toString(), value);
+            } else if (DIRECTORIES.contains(property(name))) {
+                new ShellSyntax(variables).checkDirectory(property(name), text.toString(), value);
+            }
         }
         return super.onStart(name, target, context);
+    }
+
+    /** An empty value is most likely that of a variable that nobody has set. */
+    private static void requireValue(ConfigurationPropertyName name, String value) {
+        if (UserText.value(value).isEmpty()) {
+            throw new NodeStartException(
+                    NodeStartException.Kind.UNSAFE_CONFIGURATION,
+                    name + " is set, but empty, which would not restrict access.",
+                    name.equals(ROLES)
+                            ? "Name the roles of the operators, or remove the property."
+                            : "Set it to strict or tofu, or remove the property.",
+                    null);
+        }
     }
 
     private static @Nullable Object written(ConfigurationPropertyName name, BindContext context) {
@@ -86,9 +116,9 @@ final class PropertyBindHandler extends AbstractBindHandler {
                 .orElse(null);
     }
 
-    private boolean isEmpty(ConfigurationPropertyName name, String text) {
+    private String resolve(ConfigurationPropertyName name, String text) {
         try {
-            return UserText.strip(variables.resolveRequiredPlaceholders(text)).isEmpty();
+            return variables.resolveRequiredPlaceholders(text);
         } catch (IllegalArgumentException unresolved) {
             // The message of this exception has the whole value, which may be a secret.
             if (!isSecret(name)) {

@@ -38,7 +38,7 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
 
     @Override
     public void setEnvironment(Environment environment) {
-        enabled = Switches.read(environment, Switches.NODE, true).orElse(true);
+        enabled = Switches.read(environment, Switches.NODE, true);
         if (enabled && version != null && version.matches("4\\.0\\.[0-3](-.*)?")) {
             log.atWarn()
                     .log(

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import static java.util.Objects.requireNonNull;
 import static org.springframework.boot.context.properties.source.ConfigurationPropertyState.PRESENT;
 
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.spring.boot.actuate.HealthProperties;
@@ -43,8 +44,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Reports the keys that were meant for {@code barrel.p2p} and have no effect: a misspelled {@code trust-mode} would
- * leave a cluster open. A post-processor only so that it exists before any bean can fail.
+ * Reports the keys that were meant for {@code barrel.p2p} and have no effect, and stops the start if one was meant to
+ * guard access. A post-processor only so that it exists before any bean can fail.
  */
 @SuppressWarnings("NullAway.Init") // Spring calls the setters first
 final class UnknownProperties
@@ -87,27 +88,49 @@ final class UnknownProperties
 
     @Override
     public void afterSingletonsInstantiated() {
-        report(problem -> IgnoredConfiguration.report(beans, problem));
+        SingletonSupplier<ApplicationKeys> application = applicationKeys();
+        keys().forEach(key -> refuseNearMiss(key, application));
+        report(application, problem -> IgnoredConfiguration.report(beans, problem));
     }
 
     /** Names them if the start has failed before they were reported: one of them may be the cause. */
     @Override
     public void destroy() {
-        report(problem -> logger.warn("{} {}", problem.cause(), problem.fix()));
+        report(applicationKeys(), problem -> logger.warn("{} {}", problem.cause(), problem.fix()));
     }
 
-    private void report(Consumer<Problem> problems) {
-        SingletonSupplier<ApplicationKeys> application =
-                SingletonSupplier.of(() -> new ApplicationKeys(environment, beans));
-        environment.getPropertySources().stream()
-                .flatMap(UnknownProperties::keys)
-                .filter(key -> checked.add(key.name()))
+    private SingletonSupplier<ApplicationKeys> applicationKeys() {
+        return SingletonSupplier.of(() -> new ApplicationKeys(environment, beans));
+    }
+
+    private static void refuseNearMiss(Key key, SingletonSupplier<ApplicationKeys> application) {
+        // A variable such as STAGING_BARREL_P2P_COOKIE is somebody else's, and no slip of indentation.
+        AccessProperties.resembling(
+                        key.unprefixed(key.name()), !(key.source() instanceof SystemEnvironmentPropertySource))
+                .filter(meant ->
+                        key.property().isEmpty() && (meant.startsWith(P2pProperties.PREFIX) || !key.sets(meant, true)))
+                .filter(meant -> !NO_SETTING.matcher(key.value()).matches() && !key.isUsedBy(application.obtain()))
+                .ifPresent(meant -> {
+                    throw new NodeStartException(
+                            NodeStartException.Kind.UNSAFE_CONFIGURATION,
+                            key.describe("is not a property, but resembles " + meant + ", which guards access"),
+                            "Rename it to " + meant + ", or remove it." + spelling(meant, key),
+                            null);
+                });
+    }
+
+    private void report(SingletonSupplier<ApplicationKeys> application, Consumer<Problem> problems) {
+        keys().filter(key -> checked.add(key.name()))
                 .forEach(key -> key.property()
                         .map(property -> inactive(key, property))
                         .orElseGet(() -> unknown(key))
                         .filter(problem -> !NO_SETTING.matcher(key.value()).matches())
                         .filter(problem -> !key.isUsedBy(application.obtain()))
                         .ifPresent(problems));
+    }
+
+    private Stream<Key> keys() {
+        return environment.getPropertySources().stream().flatMap(UnknownProperties::keys);
     }
 
     private static Stream<Key> keys(PropertySource<?> source) {
@@ -127,7 +150,7 @@ final class UnknownProperties
 
     /** Below our prefix every key is ours. Elsewhere, only one that spells a property of ours is. */
     private static Optional<Problem> unknown(Key key) {
-        Matcher own = OWN_KEY.matcher(key.shown().replaceFirst("(?i)^" + Pattern.quote(key.prefix() + "_"), ""));
+        Matcher own = OWN_KEY.matcher(key.unprefixed(key.shown()));
         return PropertySuggestions.spelledBy(key.shown())
                 .or(() -> own.matches() ? PropertySuggestions.resembling(own.group(1)) : Optional.empty())
                 .map(meant -> "Correct or remove it; did you mean " + meant + "?" + spelling(meant, key))
@@ -217,11 +240,18 @@ final class UnknownProperties
             return AFTER_COOKIE.matcher(name).replaceFirst("…");
         }
 
+        String unprefixed(String text) {
+            return text.replaceFirst("(?i)^" + Pattern.quote(prefix + "_"), "");
+        }
+
         Problem ignored(String cause, String fix) {
+            return ProblemCode.CONFIGURATION_IGNORED.warning(shown(), describe(cause), fix);
+        }
+
+        String describe(String cause) {
             // An origin may repeat the key.
             Origin origin = shown().equals(name) ? OriginLookup.getOrigin(source, name) : null;
-            return ProblemCode.CONFIGURATION_IGNORED.warning(
-                    shown(), shown() + " " + cause + (origin == null ? "." : " (" + origin + ")."), fix);
+            return shown() + " " + cause + (origin == null ? "." : " (" + origin + ").");
         }
     }
 }

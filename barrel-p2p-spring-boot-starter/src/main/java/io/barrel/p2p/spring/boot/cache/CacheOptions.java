@@ -35,16 +35,14 @@ public record CacheOptions(
         caches = Map.copyOf(caches);
     }
 
-    /** {@link #enabled}, for what runs before this bean can be bound. Binding rejects an unreadable value. */
+    /** {@link #enabled}, for what runs before this bean can be bound. */
     static boolean isEnabled(Environment environment) {
-        return Switches.read(environment, ENABLED, true).orElse(true);
+        return Switches.read(environment, ENABLED, true);
     }
 
     /** As {@link #isEnabled}, for {@link #wrap}. */
     static boolean wraps(Environment environment) {
-        return isEnabled(environment)
-                && Switches.read(environment, P2pProperties.PREFIX + ".cache.wrap", false)
-                        .orElse(false);
+        return isEnabled(environment) && Switches.read(environment, P2pProperties.PREFIX + ".cache.wrap", false);
     }
 
     /**

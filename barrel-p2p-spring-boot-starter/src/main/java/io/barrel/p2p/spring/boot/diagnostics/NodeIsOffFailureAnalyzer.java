@@ -29,7 +29,7 @@ final class NodeIsOffFailureAnalyzer extends AbstractInjectionFailureAnalyzer<No
         ResolvableType missing = cause.getResolvableType();
         if (missing == null
                 || !missing.toClass().getName().startsWith(PACKAGE)
-                || Switches.read(environment, ENABLED, true).orElse(false)) {
+                || Switches.read(environment, ENABLED, true)) {
             return null;
         }
         String type = missing.toClass().getSimpleName();

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.test;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.Map;
@@ -83,6 +84,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         if (beans.getBeanNamesForType(P2pProperties.class, true, false).length == 0) {
             return;
         }
+        stayOnLoopback(beans);
         TestPropertyOverrides written = new TestPropertyOverrides(environment, output);
         Map<String, Object> values = new TreeMap<>();
         Set<String> unused = new TreeSet<>();
@@ -121,6 +123,18 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
                             + " configuration is ignored",
                     String.join(", ", unused));
         }
+    }
+
+    /** A test needs no cookie, even if the application's settings reach beyond this host. */
+    private static void stayOnLoopback(ConfigurableListableBeanFactory beans) {
+        beans.addBeanPostProcessor(new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String beanName) {
+                return bean instanceof BarrelP2pConfig config && LoopbackGuard.isOpen(config.auth())
+                        ? config.toBuilder().with(LoopbackGuard.InTest.INSTANCE).build()
+                        : bean;
+            }
+        });
     }
 
     /** Renames the cluster in the configuration bean, not by the property: the application may set the name in code. */

@@ -62,11 +62,9 @@ class WrittenPropertiesTests {
 
     @ParameterizedTest
     @CsvSource({
-        "trust-mode=strict, auth.trust-mode",
-        "auth.mode=strict, auth.trust-mode",
+        "max-pins=9, auth.max-pins",
         "active-size=3, membership.active-size",
         "dist-cookie=secret, cookie",
-        "auth.revoker=x, auth.revokers",
         "listenPorts=1, listen-port"
     })
     void unknownPropertyIsWarnedOfWithTheOneThatIsMeant(String written, String meant, CapturedOutput output) {
@@ -80,10 +78,10 @@ class WrittenPropertiesTests {
     @ParameterizedTest
     @ValueSource(strings = {"0", "-5", "none"})
     void unknownPropertyIsNamedOnceEvenIfTheStartFails(String port, CapturedOutput output) {
-        runner.withPropertyValues("barrel.p2p.trust-mode=strict", "barrel.p2p.listen-port=" + port)
+        runner.withPropertyValues("barrel.p2p.max-pins=9", "barrel.p2p.listen-port=" + port)
                 .run(context -> assertThat(context.getStartupFailure() == null).isEqualTo(port.equals("0")));
 
-        assertThat(output).containsOnlyOnce("barrel.p2p.trust-mode is not a property");
+        assertThat(output).containsOnlyOnce("barrel.p2p.max-pins is not a property");
     }
 
     @Test
@@ -118,10 +116,10 @@ class WrittenPropertiesTests {
         configured(runner.withInitializer(context -> context.getEnvironment()
                 .getPropertySources()
                 .addLast(new SystemEnvironmentPropertySource(
-                        "variables-systemEnvironment", Map.of("BARREL_P2P_TRUST_MODE", "strict")))));
+                        "variables-systemEnvironment", Map.of("BARREL_P2P_MAX_PINS", "9")))));
         assertThat(output)
-                .contains("BARREL_P2P_TRUST_MODE is not a property")
-                .contains("did you mean barrel.p2p.auth.trust-mode?");
+                .contains("BARREL_P2P_MAX_PINS is not a property")
+                .contains("did you mean barrel.p2p.auth.max-pins?");
     }
 
     @ParameterizedTest
@@ -142,7 +140,7 @@ class WrittenPropertiesTests {
 
     @Test
     void commentInAValueIsWarnedOfOnce(CapturedOutput output) {
-        List<String> names = List.of("cluster-name", "scope", "data-dir", "auth.key-dir", "discovery.dir");
+        List<String> names = List.of("cluster-name", "scope");
 
         BarrelP2pConfig config = configured(
                 names.stream().map(name -> "barrel.p2p." + name + "=a # b").toArray(String[]::new));
@@ -217,7 +215,6 @@ class WrittenPropertiesTests {
                 "barrel.p2p.contact-nodes=",
                 "barrel.p2p.cookie=",
                 "barrel.p2p.previous-cookies=",
-                "barrel.p2p.auth.trust-mode=",
                 "barrel.p2p.auth.key-dir=",
                 "barrel.p2p.auth.revokers=",
                 "barrel.p2p.tls.cert-dir=",

@@ -218,13 +218,4 @@ class DropProblemTests extends ProblemRows {
         assertThat(begins("warning", "publish:rows")).startsWith("1 dropped message");
         endsAfter("before the shutdown", () -> {});
     }
-
-    @Row(ProblemCode.PROPERTY_UNREADABLE)
-    void switchIsMisspelt() {
-        Instance a = cluster.start("a");
-        absentOn(a);
-        a.start("barrel.p2p.jdbc.enabled=flase");
-        assertThat(begins("warning", "barrel.p2p.jdbc.enabled")).contains("'flase'");
-        endsAfter("true or false", () -> a.start("barrel.p2p.jdbc.enabled=false"));
-    }
 }

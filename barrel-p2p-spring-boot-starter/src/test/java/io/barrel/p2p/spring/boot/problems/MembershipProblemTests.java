@@ -88,26 +88,6 @@ class MembershipProblemTests extends ProblemRows {
     }
 
     @Row(ProblemCode.PUBLIC_COOKIE)
-    void loneNodeOnTheDefaultCookieGetsAPeer() {
-        Instance a = cluster.start("a", "barrel.p2p.cookie");
-        absentOn(a);
-        Instance b = cluster.start("b", "barrel.p2p.cookie");
-        begins("warning", null);
-        String previous = "barrel.p2p.previous-cookies=barrel_p2p";
-        endsAfter(previous, () -> {
-            for (String setting : List.of(previous, "barrel.p2p.previous-cookies")) {
-                for (Instance next : List.of(b, a)) {
-                    next.start("barrel.p2p.cookie=secret", setting);
-                    cluster.await(
-                            "it has joined",
-                            () -> next.node().membership().views().active().size() == 1);
-                }
-            }
-        });
-        assertThat(cluster.log.alarms()).noneMatch(line -> line.text().contains("Authentication fail"));
-    }
-
-    @Row(ProblemCode.PUBLIC_COOKIE)
     void defaultCookieStaysAfterARotation() {
         Instance a = cluster.start("a");
         Instance b = cluster.start("b");

@@ -87,6 +87,15 @@ class TestNodeTests {
     }
 
     @Test
+    void nodeWithoutACookieStaysOnLoopbackWhateverTheApplicationSets() {
+        in(
+                OnAllInterfaces.class,
+                context -> assertThat(context.getBean(BarrelP2p.class).node())
+                        .map(node -> node.self().address().host())
+                        .hasValue("127.0.0.1"));
+    }
+
+    @Test
     void nodeLeavesNothingBehind() {
         Path[] data = new Path[1];
 
@@ -230,6 +239,9 @@ class TestNodeTests {
 
     @SpringBootTest(classes = App.class, webEnvironment = WebEnvironment.NONE, properties = APPLICATION)
     static class Plain {}
+
+    @TestPropertySource(properties = "barrel.p2p.bind-address=0.0.0.0")
+    static class OnAllInterfaces extends Plain {}
 
     @Import(Jobs.class)
     static class WithJobs extends Plain {}

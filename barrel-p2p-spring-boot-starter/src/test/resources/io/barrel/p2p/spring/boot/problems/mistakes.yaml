@@ -14,8 +14,8 @@
 - mistake: The Erlang library's key for the trust mode
   properties: barrel.p2p.auth_trust_mode=strict
   works: config().auth().trustMode() == TrustMode.STRICT
-  cause: auth_trust_mode is not a property of this version
-  advice: did you mean barrel.p2p.auth.trust-mode?
+  cause: auth_trust_mode is not a property
+  advice: Rename it to barrel.p2p.auth.trust-mode
   fix:
     auth_trust_mode: auth.trust-mode
 
@@ -104,7 +104,7 @@
   database: 'true'
   properties: barrel.p2p.jdbc.enabled="true"
   works: bean(io.barrel.p2p.spring.boot.jdbc.JdbcProperties.class).enabled()
-  cause: is not a boolean
+  cause: must be true or false
   advice: without quotes
   fix:
     '"true"': 'true'
@@ -181,12 +181,11 @@
   fix:
     '=Orders': '=orders'
 
-- mistake: A cluster runs on the default cookie
-  peer: barrel.p2p.cookie
+- mistake: A node for other hosts has no cookie
   properties: barrel.p2p.cookie
-  works: members() == 2
-  cause: accepts the default cookie
-  advice: Set barrel.p2p.cookie to the same secret
+  works: members() == 1
+  cause: works only on loopback
+  advice: set barrel.p2p.cookie to the same secret
   fix:
     barrel.p2p.cookie: barrel.p2p.cookie=a-long-secret-of-this-cluster
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -136,8 +137,17 @@ public final class Database {
     }
 
     private Dialect detect() {
+        return Dialect.of(describe(connection -> connection.getMetaData().getDatabaseProductName()));
+    }
+
+    /** The hosts in the URL of the database; none if it is embedded. Needs a connection. */
+    public List<String> hosts() {
+        return JdbcUrls.hosts(describe(connection -> connection.getMetaData().getURL()));
+    }
+
+    private String describe(ConnectionCallback<String> reader) {
         try (Connection connection = dataSource.getConnection()) {
-            return Dialect.of(connection.getMetaData().getDatabaseProductName());
+            return String.valueOf(reader.doInConnection(connection));
         } catch (SQLException e) {
             throw new CannotGetJdbcConnectionException("barrel.p2p.jdbc.enabled needs the database at the start", e);
         }

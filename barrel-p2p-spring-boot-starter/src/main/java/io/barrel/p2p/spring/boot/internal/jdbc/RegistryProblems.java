@@ -15,7 +15,8 @@ final class RegistryProblems {
         String unreachable = node + " is running and uses this database, but is unreachable from this node. ";
         String open = "Open UDP port " + finding.peer().address().port()
                 + " between the instances, and check that barrel.p2p.bind-address and barrel.p2p.advertise-address are"
-                + " reachable from other hosts, which a loopback address is not";
+                + " reachable from other hosts, which a loopback address is not. A node without barrel.p2p.cookie"
+                + " listens on loopback only";
         return switch (finding.cause()) {
             case UNREACHABLE ->
                 leased

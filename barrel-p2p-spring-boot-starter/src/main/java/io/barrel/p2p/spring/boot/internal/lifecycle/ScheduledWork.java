@@ -13,7 +13,7 @@ public interface ScheduledWork {
 
     /** Whether {@link #SWITCH} is on. */
     static boolean isEnabled(Environment environment) {
-        return Switches.read(environment, SWITCH, true).orElse(false);
+        return Switches.read(environment, SWITCH, true);
     }
 
     /** Names its jobs or topics. Any thread, once all singletons exist. */

@@ -18,10 +18,10 @@ public record FixedSwitch(
         String name, boolean byDefault, boolean atBuildTime, Environment environment, ListableBeanFactory beans)
         implements SmartInitializingSingleton {
 
-    /** Reads a switch that decides about beans. One that is not a boolean counts as false. */
+    /** Reads a switch that decides about beans. */
     public static boolean read(
             BeanDefinitionRegistry registry, Environment environment, String name, boolean byDefault) {
-        boolean value = Switches.read(environment, name, byDefault).orElse(false);
+        boolean value = Switches.read(environment, name, byDefault);
         String bean = FixedSwitch.class.getName() + "#" + name;
         if (SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING) && !registry.containsBeanDefinition(bean)) {
             registry.registerBeanDefinition(
@@ -37,7 +37,7 @@ public record FixedSwitch(
 
     @Override
     public void afterSingletonsInstantiated() {
-        boolean now = Switches.read(environment, name, byDefault).orElse(false);
+        boolean now = Switches.read(environment, name, byDefault);
         if (now == atBuildTime) {
             return;
         }

@@ -15,7 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     derives a name from the application's name, the node's key and the host name, and keeps it in the data directory.
  * @param clusterName Name of the cluster. Nodes with different names refuse each other, which keeps staging and
  *     production apart.
- * @param bindAddress Local address to which the node binds its UDP socket.
+ * @param bindAddress Local address to which the node binds its UDP socket. Defaults to all interfaces, or to
+ *     loopback if the node has no secret cookie.
  * @param listenPort UDP port on which the node listens. With 0, the node picks a free port.
  * @param advertiseAddress Address at which peers reach this node, as host[:port] or [ipv6]:port. Set it behind NAT. It
  *     defaults to the address of the interface with the default route, and the listen port.
@@ -23,7 +24,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     needs its own.
  * @param contactNodes Seed nodes through which this node joins the cluster, each as host:port, name@host[:port] or
  *     dns:name[:port].
- * @param cookie Secret that all nodes of the cluster share. The default is public and protects nothing.
+ * @param cookie Secret that all nodes of the cluster share. The default is public, so it works only on
+ *     loopback.
  * @param previousCookies Former cookies that the node still accepts, so that you can change the cookie in a rolling
  *     update.
  * @param metadata Key-value pairs that describe this node. Other members and their admission policies can read them.
@@ -33,7 +35,7 @@ public record P2pProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String nodeName,
         @DefaultValue("default") String clusterName,
-        @DefaultValue("0.0.0.0") String bindAddress,
+        @Nullable String bindAddress,
         @DefaultValue("0") int listenPort,
         @Nullable String advertiseAddress,
         @DefaultValue(DEFAULT_DATA_DIR) String dataDir,

@@ -1,9 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
-import io.barrel.p2p.internal.base.problem.Problem;
-import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.text.UserText;
-import java.util.Optional;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
@@ -17,31 +15,26 @@ public final class Switches {
 
     private Switches() {}
 
-    /** The value of a switch, or the default if it is missing or blank; empty if it is not a boolean. */
-    public static Optional<Boolean> read(Environment environment, String name, boolean byDefault) {
-        String text = text(environment, name);
+    /**
+     * The value of a switch, or the default if it is missing or blank.
+     *
+     * @param name a property below {@code barrel.p2p}, with that prefix
+     * @throws InvalidConfigurationException if it is not a boolean
+     */
+    public static boolean read(Environment environment, String name, boolean byDefault) {
+        String text = environment.resolveRequiredPlaceholders(
+                Binder.get(environment).bind(name, String.class).orElseGet(() -> ""));
         try {
             return UserText.strip(text).isEmpty()
-                    ? Optional.of(byDefault)
-                    : Optional.ofNullable(
+                    ? byDefault
+                    : Boolean.TRUE.equals(
                             DefaultConversionService.getSharedInstance().convert(text, Boolean.class));
         } catch (ConversionException e) {
-            return Optional.empty();
+            throw new InvalidConfigurationException(
+                    name.substring(P2pProperties.PREFIX.length() + 1),
+                    text,
+                    "must be true or false, without quotes or a comment",
+                    e);
         }
-    }
-
-    /** The problem of a switch that is off because it is not a boolean. */
-    public static Optional<Problem> problem(Environment environment, String name) {
-        return read(environment, name, false).isPresent()
-                ? Optional.empty()
-                : Optional.of(ProblemCode.PROPERTY_UNREADABLE.warning(
-                        name,
-                        name + " is '" + text(environment, name) + "', which is not a boolean and counts as false.",
-                        "Set it to true or false, without quotes or a comment, and restart."));
-    }
-
-    private static String text(Environment environment, String name) {
-        return environment.resolveRequiredPlaceholders(
-                Binder.get(environment).bind(name, String.class).orElseGet(() -> ""));
     }
 }

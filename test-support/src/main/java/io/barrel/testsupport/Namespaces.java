@@ -1,8 +1,7 @@
-package io.barrel.p2p.test.faults;
+package io.barrel.testsupport;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * {@code barrel-<pid>-<start>-<network>-...}. Those whose process is gone are left over from a run that was killed, and
  * are removed.
  */
-final class Namespaces {
+public final class Namespaces {
 
     private static final String PREFIX = "barrel-";
     private static final AtomicInteger networks = new AtomicInteger();
@@ -25,7 +24,7 @@ final class Namespaces {
     private Namespaces() {}
 
     /** Skips the test, with the reason, unless namespaces can be made here; removes left-overs. */
-    static void assumePermitted() {
+    public static void assumePermitted() {
         Command.assumeInstalled("ip");
         String probe = newPrefix() + "probe";
         Command.Result added = Command.of("ip", "netns", "add", probe).run();
@@ -35,22 +34,22 @@ final class Namespaces {
     }
 
     /** Runs {@code ip} and returns its output. Fails unless it succeeds. */
-    static String ip(String... arguments) {
+    public static String ip(String... arguments) {
         return Command.of("ip").args(arguments).succeed().strip();
     }
 
     /** Runs lines of {@code ip} within a namespace. Fails at the first that does not succeed. */
-    static void ipWithin(String namespace, List<String> lines) {
+    public static void ipWithin(String namespace, List<String> lines) {
         Command.of("ip", "-n", namespace, "-batch", "-").succeed(String.join("\n", lines) + "\n");
     }
 
     /** The beginning of the names of a new network. */
-    static String newPrefix() {
+    public static String newPrefix() {
         return prefixOf(ProcessHandle.current()) + networks.incrementAndGet() + "-";
     }
 
     /** Ends the processes in all namespaces whose name begins so, and removes them. */
-    static void removeAll(String prefix) {
+    public static void removeAll(String prefix) {
         all().stream().filter(name -> name.startsWith(prefix)).forEach(Namespaces::remove);
     }
 
@@ -92,7 +91,7 @@ final class Namespaces {
     }
 
     /** Whose files `ip netns exec` puts in the place of those of the same name in {@code /etc}. */
-    static Path etc(String namespace) {
+    public static Path etc(String namespace) {
         return Path.of("/etc/netns", namespace);
     }
 
