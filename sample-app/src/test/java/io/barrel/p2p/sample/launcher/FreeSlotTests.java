@@ -52,14 +52,28 @@ class FreeSlotTests {
                 .containsExactly("0", "0");
     }
 
+    @Test
+    void pageListensOnLoopbackUnlessThereIsACookie() {
+        assertThat(prepared(Map.of()).getProperty("server.address")).isEqualTo("127.0.0.1");
+        assertThat(prepared(Map.of("barrel.p2p.cookie", "a secret")).getProperty("server.address"))
+                .isNull();
+        assertThat(prepared(Map.of("server.address", "::")).getProperty("server.address"))
+                .isEqualTo("::");
+    }
+
     private String[] ports(Map<String, Object> given) {
+        ConfigurableEnvironment environment = prepared(given);
+        return new String[] {
+            environment.getRequiredProperty("server.port"), environment.getRequiredProperty("barrel.p2p.listen-port")
+        };
+    }
+
+    private ConfigurableEnvironment prepared(Map<String, Object> given) {
         ConfigurableEnvironment environment = new StandardEnvironment();
         Map<String, Object> properties = new HashMap<>(given);
         properties.put("sample.directory", directory.toString());
         environment.getPropertySources().addFirst(new MapPropertySource("user", properties));
         new FreeSlot().postProcessEnvironment(environment, new SpringApplication());
-        return new String[] {
-            environment.getRequiredProperty("server.port"), environment.getRequiredProperty("barrel.p2p.listen-port")
-        };
+        return environment;
     }
 }

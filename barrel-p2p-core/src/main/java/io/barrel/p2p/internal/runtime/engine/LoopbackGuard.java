@@ -56,7 +56,7 @@ public final class LoopbackGuard {
         this.confined = isOpen(config.auth()) && !runtime.isForTests();
     }
 
-    /** Whether the public cookie is all that a peer needs. {@link AuthConfig} lets no such peer into a strict cluster. */
+    /** Whether the public cookie is all that a peer needs. In a strict cluster, {@link AuthConfig} rules that out. */
     public static boolean isOpen(AuthConfig auth) {
         return auth.cookie().isPlaceholder() && auth.trustMode() != TrustMode.STRICT;
     }

@@ -207,7 +207,7 @@ class MisspelledPropertiesTests {
         assertThat(Files.readString(Path.of("../docs/reference/from-erlang.md")))
                 .contains("| `" + key + "` | `" + PREFIX + property + "` |");
 
-        start(new MapPropertySource("file", Map.of("barrel_p2p." + key, "1", variable(PREFIX + key), "1")));
+        startAndFail(new MapPropertySource("file", Map.of("barrel_p2p." + key, "1", variable(PREFIX + key), "1")));
 
         assertThat(output.toString().lines().filter(line -> line.contains("is not a property")))
                 .hasSize(2)

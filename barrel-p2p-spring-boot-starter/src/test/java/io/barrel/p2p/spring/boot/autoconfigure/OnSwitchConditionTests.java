@@ -2,7 +2,6 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,24 +13,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
-@ExtendWith(OutputCaptureExtension.class)
 class OnSwitchConditionTests {
 
     private static final String STORE = "barrel.p2p.jdbc.store.enabled";
@@ -81,17 +74,6 @@ class OnSwitchConditionTests {
                             .bindOrCreate("barrel.p2p.jdbc", JdbcProperties.class);
                     assertThat(bound.store().enabled()).isEqualTo(on);
                 });
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ture", "\"true\"", "true # in production"})
-    void unreadableSwitchStartsNoNodeAndWarnsOnce(String value, CapturedOutput output) {
-        new ApplicationContextRunner()
-                .withConfiguration(
-                        AutoConfigurations.of(P2pAutoConfiguration.class, P2pObservationAutoConfiguration.class))
-                .withPropertyValues("barrel.p2p.enabled=" + value)
-                .run(context -> assertThat(context).doesNotHaveBean(BarrelP2p.class));
-        assertThat(output).containsOnlyOnce("No node is started: barrel.p2p.enabled is '" + value + "'");
     }
 
     @Test

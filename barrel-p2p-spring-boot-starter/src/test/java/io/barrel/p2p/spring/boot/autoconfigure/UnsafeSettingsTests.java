@@ -6,6 +6,11 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.spring.boot.actuate.EndpointProperties;
+import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
+import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +20,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -47,10 +52,11 @@ class UnsafeSettingsTests {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withUserConfiguration(WrittenPropertiesTests.NoNode.class, Endpoint.class)
-            .withConfiguration(NodeAutoConfigurations.all());
+            .withConfiguration(NodeAutoConfigurations.all())
+            .withConfiguration(AutoConfigurations.of(P2pJdbcAutoConfiguration.class));
 
     @ParameterizedTest
-    @CsvSource({"jdbc.enabled, true # since May", "enabled, \"true\"", "schedule.enabled, ture", "cache.wrap, y"})
+    @CsvSource({"jdbc.enabled, true # since May", "enabled, \"true\"", "enabled, flase"})
     void switchThatIsNoBoolean(String property, String value) {
         failure("barrel.p2p." + property, value).contains(property + "=" + value + " must be true or false");
     }
@@ -183,7 +189,7 @@ class UnsafeSettingsTests {
     @ParameterizedTest
     @CsvSource({"192.0.2.7, '', uses a database on the host 192.0.2.7", "192.0.2.7, secret, ''", "localhost, '', ''"})
     void databaseOnAnotherHostNeedsASecret(String host, String cookie, String refusal) {
-        DataSource database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1") {
+        DataSource database = new DriverManagerDataSource(TestDatabase.H2.newDatabase()) {
             @Override
             public Connection getConnection() throws SQLException {
                 Connection real = super.getConnection();
@@ -195,12 +201,24 @@ class UnsafeSettingsTests {
             }
         };
 
-        failure(runner.withBean(DataSource.class, () -> database)
-                        .withPropertyValues(
-                                "barrel.p2p.jdbc.enabled=true",
-                                "barrel.p2p.jdbc.initialize-schema=always",
-                                "barrel.p2p.cookie=" + cookie))
+        failure(withDatabase(database).withPropertyValues("barrel.p2p.cookie=" + cookie))
                 .matches(refusal.isEmpty() ? "" : "(?s).*" + refusal + ".*");
+    }
+
+    @Test
+    void databaseThatListsANodeOfAnotherHostNeedsASecret() {
+        DataSource database = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
+
+        withDatabase(database)
+                .run(context -> context.getBean(JdbcDiscovery.class)
+                        .announce(new Peer(NodeId.of("far@test"), new PeerAddress("192.0.2.7", 9100))));
+
+        failure(withDatabase(database)).contains("the database lists far@test at 192.0.2.7:9100");
+    }
+
+    private ApplicationContextRunner withDatabase(DataSource database) {
+        return runner.withBean(DataSource.class, () -> database)
+                .withPropertyValues("barrel.p2p.jdbc.enabled=true", "barrel.p2p.jdbc.initialize-schema=always");
     }
 
     private AbstractStringAssert<?> failure(String key, String value) {
