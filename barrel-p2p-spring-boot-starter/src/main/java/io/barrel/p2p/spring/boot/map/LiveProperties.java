@@ -14,11 +14,13 @@ import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +40,7 @@ import org.springframework.util.ClassUtils;
  * {@link org.springframework.boot.context.properties.ConfigurationProperties} beans that use it are bound again, by
  * Spring Cloud if the application has it. When one is removed, they first get back what they had before. A
  * {@code -maps} thread and the thread that calls {@link #catchUp} apply changes under its monitor, which guards the
- * original values and the binding.
+ * original values, the refused properties and the binding.
  */
 final class LiveProperties implements MapListener<String, String>, ReplicatedStateUser, DisposableBean {
 
@@ -60,6 +62,9 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
 
     /** By the name of the bean. */
     private final Map<String, OriginalValues> originals = new HashMap<>();
+
+    /** The properties whose entries hold a placeholder or an expression. */
+    private final Set<String> refused = new HashSet<>();
 
     /**
      * Below the environment's variables, above files.
@@ -91,6 +96,10 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
         this.listening = map.listen(this);
     }
 
+    LivePropertySource source() {
+        return source;
+    }
+
     @Override
     public boolean usesState() {
         return map != null;
@@ -102,8 +111,9 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
         if (map != null) {
             Map<String, String> now = map.snapshot();
             now.forEach(this::set);
-            Set.copyOf(source.getSource().keySet()).stream()
+            Stream.concat(source.getSource().keySet().stream(), refused.stream())
                     .filter(property -> !now.containsKey(property))
+                    .toList()
                     .forEach(this::unset);
         }
     }
@@ -125,7 +135,12 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
     }
 
     private void set(String property, String value) {
-        if (source.accepts(property) && !value.equals(source.getProperty(property))) {
+        if (!source.accepts(property)) {
+            return;
+        }
+        if (value.contains("${") || value.contains("#{")) {
+            refuse(property);
+        } else if (refused.remove(property) || !value.equals(source.getProperty(property))) {
             problems.clear(ProblemCode.CONFIGURATION_IGNORED, property);
             // First, so that a lazy bean is created without the value.
             forEachBean(property, (bean, instance) -> originals(bean).remember(instance, name(property)));
@@ -134,7 +149,19 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
         }
     }
 
+    /** Spring would replace a placeholder with any other property, and run an expression. An escape is not reliable. */
+    private void refuse(String property) {
+        refused.add(property);
+        problems.raise(ProblemCode.CONFIGURATION_IGNORED.warning(
+                property,
+                "Its value in the map " + MAP + " is not applied, because it contains ${ or #{.",
+                "Write the text out without a placeholder or an expression, or remove the entry."));
+    }
+
     private void unset(String property) {
+        if (refused.remove(property)) {
+            problems.clear(ProblemCode.CONFIGURATION_IGNORED, property);
+        }
         if (source.getSource().remove(property) != null) {
             problems.clear(ProblemCode.CONFIGURATION_IGNORED, property);
             List<ConfigurationPropertyName> remaining = source.getSource().keySet().stream()

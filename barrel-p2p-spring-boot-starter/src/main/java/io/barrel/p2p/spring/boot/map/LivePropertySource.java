@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.map;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.util.StringUtils;
@@ -11,6 +13,7 @@ import org.springframework.util.StringUtils;
 final class LivePropertySource extends EnumerablePropertySource<Map<String, String>> {
 
     private final Collection<String> prefixes;
+    private final ThreadLocal<Function<String, @Nullable String>> substitutes = new ThreadLocal<>();
 
     LivePropertySource(String name, Collection<String> prefixes) {
         super(name, new ConcurrentHashMap<>());
@@ -22,6 +25,20 @@ final class LivePropertySource extends EnumerablePropertySource<Map<String, Stri
         return prefixes.stream().anyMatch(prefix -> property.startsWith(prefix + "."));
     }
 
+    /** Runs a look-up in which this thread gets a substitute for each value, by the property's name; null hides it. */
+    <T extends @Nullable Object> T substituting(Function<String, @Nullable String> substitute, Supplier<T> lookUp) {
+        substitutes.set(substitute);
+        try {
+            return lookUp.get();
+        } finally {
+            substitutes.remove();
+        }
+    }
+
+    boolean isSubstituting() {
+        return substitutes.get() != null;
+    }
+
     @Override
     public String[] getPropertyNames() {
         return StringUtils.toStringArray(source.keySet());
@@ -29,6 +46,7 @@ final class LivePropertySource extends EnumerablePropertySource<Map<String, Stri
 
     @Override
     public @Nullable Object getProperty(String name) {
-        return source.get(name);
+        String value = source.get(name);
+        return value != null && isSubstituting() ? substitutes.get().apply(name) : value;
     }
 }

@@ -76,8 +76,20 @@ public final class MapConfiguration {
     @Bean
     @Lazy(false)
     LiveProperties p2pLiveProperties(
-            ConfigurableApplicationContext context, ReplicatedMaps maps, MapProperties properties, BarrelP2p node) {
-        return new LiveProperties(context, maps, properties.properties(), LiveProperties.CLOUD, node.problems());
+            ConfigurableApplicationContext context,
+            ReplicatedMaps maps,
+            MapProperties properties,
+            BarrelP2p node,
+            ExpressionGuard guard) {
+        LiveProperties live =
+                new LiveProperties(context, maps, properties.properties(), LiveProperties.CLOUD, node.problems());
+        guard.watch(live.source(), node.problems());
+        return live;
+    }
+
+    @Bean
+    static ExpressionGuard p2pExpressionGuard() {
+        return new ExpressionGuard();
     }
 
     /** Static and infrastructure, because properties may be bound before all post-processors are registered. */
