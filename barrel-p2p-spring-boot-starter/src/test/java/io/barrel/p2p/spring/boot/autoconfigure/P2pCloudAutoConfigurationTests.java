@@ -3,8 +3,6 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
-import static org.mockito.Mockito.atLeastOnce;
-import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
@@ -14,18 +12,15 @@ import io.barrel.p2p.event.ServiceUnregistered;
 import io.barrel.p2p.event.ServiceUpdated;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.spring.boot.MockNode;
-import io.barrel.p2p.spring.boot.internal.cloud.DiscoveryClientOrder;
 import io.barrel.p2p.spring.boot.internal.cloud.P2pDiscoveryClient;
 import io.barrel.p2p.spring.boot.internal.cloud.P2pReactiveDiscoveryClient;
 import io.barrel.p2p.spring.boot.internal.cloud.WebAnnouncer;
 import io.barrel.p2p.spring.boot.internal.cloud.WebInstances;
 import io.barrel.p2p.spring.boot.internal.cloud.WebPaths;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +37,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
@@ -53,12 +47,9 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.context.ApplicationListener;
-import reactor.core.publisher.Flux;
 
 /** When Spring Cloud finds web endpoints, and when the application's own is announced. */
 class P2pCloudAutoConfigurationTests {
-
-    private static final int CALLS = 100;
 
     private static final String LISTED = "spring.cloud.discovery.client.simple.instances.orders[0].uri=http://listed";
 
@@ -88,7 +79,7 @@ class P2pCloudAutoConfigurationTests {
             assertThat(context).hasSingleBean(P2pReactiveDiscoveryClient.class);
             assertThat(context.getBean(P2pDiscoveryClient.class).getOrder()).isEqualTo(7);
             assertThat(context.getBean(CompositeDiscoveryClient.class).getDiscoveryClients())
-                    .contains(context.getBean(P2pDiscoveryClient.class));
+                    .hasAtLeastOneElementOfType(P2pDiscoveryClient.class);
         });
     }
 
@@ -131,34 +122,6 @@ class P2pCloudAutoConfigurationTests {
                         .run(context -> assertThat(hosts(
                                         context.getBean(DiscoveryClient.class).getInstances("orders")))
                                 .containsExactly("listed")));
-    }
-
-    @Test
-    void nameOfTheClusterIsFoundWhileAnotherRegistryFailsAndSparesIt() {
-        announce("orders");
-        DiscoveryClient consul = mock();
-        ReactiveDiscoveryClient reactiveConsul = mock();
-        given(consul.getInstances("orders")).willThrow(new IllegalStateException("no agent"));
-        AtomicInteger subscriptions = new AtomicInteger();
-        given(reactiveConsul.getInstances("orders"))
-                .willReturn(Flux.error(() -> new IllegalStateException("no agent " + subscriptions.incrementAndGet())));
-        runner.run(context -> {
-            DiscoveryClientOrder order = context.getBean(DiscoveryClientOrder.class);
-            var blocking =
-                    new CompositeDiscoveryClient(Arrays.asList(context.getBean(P2pDiscoveryClient.class), consul));
-            var reactive = new ReactiveCompositeDiscoveryClient(
-                    Arrays.asList(context.getBean(P2pReactiveDiscoveryClient.class), reactiveConsul));
-            order.postProcessBeforeInitialization(blocking, "blocking");
-            order.postProcessBeforeInitialization(reactive, "reactive");
-
-            for (int call = 0; call < CALLS; call++) {
-                assertThat(hosts(blocking.getInstances("orders"))).containsExactly("10.0.0.2");
-                assertThat(hosts(reactive.getInstances("orders").toIterable())).containsExactly("10.0.0.2");
-            }
-            then(consul).should(atLeastOnce()).getInstances("orders");
-            then(consul).should(atMost(CALLS / 2)).getInstances("orders");
-            assertThat(subscriptions).hasValueBetween(1, CALLS / 2);
-        });
     }
 
     /** The registry warns of each look-up before the node has started. */

@@ -2,82 +2,41 @@ package io.barrel.p2p.spring.boot.internal.cloud;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.springframework.beans.factory.DisposableBean;
+import java.util.function.BiFunction;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.core.Ordered;
 
 /**
- * Makes the cluster's discovery clients yield to the others of equal order. In Spring Cloud's composite, they stand
- * before those and ask them: behind a client that fails or hangs, they would never be asked, not even for a name that
- * only the cluster knows.
+ * Makes the cluster's discovery clients yield to the others of lower or equal order. In Spring Cloud's composite, they
+ * stand first and ask those: behind a client that fails, they would never be asked, not even for a name that only the
+ * cluster knows.
  */
-public final class DiscoveryClientOrder implements BeanPostProcessor, DisposableBean {
+public final class DiscoveryClientOrder implements BeanPostProcessor {
 
-    private final List<RegistryAnswers> answers = new CopyOnWriteArrayList<>();
-
-    /** A composite sorts its list in place, so a list of several clients is mutable. */
+    /** A composite sorts its list in place, so a list of several clients is mutable. It may have a fixed size. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof CompositeDiscoveryClient composite) {
-            arrangeBlocking(composite.getDiscoveryClients());
+            putFirst(composite.getDiscoveryClients(), P2pDiscoveryClient.class, P2pDiscoveryClient::beside);
         } else if (bean instanceof ReactiveCompositeDiscoveryClient composite) {
-            arrangeReactive(composite.getDiscoveryClients());
+            List<ReactiveDiscoveryClient> clients = composite.getDiscoveryClients();
+            if (putFirst(clients, P2pReactiveDiscoveryClient.class, P2pReactiveDiscoveryClient::beside)) {
+                clients.subList(1, clients.size()).replaceAll(HeldBackClient::new);
+            }
         }
         return bean;
     }
 
-    private void arrangeBlocking(List<DiscoveryClient> clients) {
-        for (DiscoveryClient client : List.copyOf(clients)) {
-            if (client instanceof P2pDiscoveryClient cluster) {
-                List<DiscoveryClient> others = othersOfEqualOrder(clients, cluster);
-                if (!others.isEmpty()) {
-                    clients.set(moveBefore(clients, cluster, others.get(0)), cluster.yieldingTo(others, newAnswers()));
-                }
-            }
+    /** Returns whether the list has the cluster's client and others. */
+    private static <C, P extends C> boolean putFirst(List<C> clients, Class<P> type, BiFunction<P, List<C>, C> beside) {
+        int index = clients.stream().map(type::isInstance).toList().indexOf(true);
+        if (index < 0 || clients.size() == 1) {
+            return false;
         }
-    }
-
-    private void arrangeReactive(List<ReactiveDiscoveryClient> clients) {
-        for (ReactiveDiscoveryClient client : List.copyOf(clients)) {
-            if (client instanceof P2pReactiveDiscoveryClient cluster) {
-                List<ReactiveDiscoveryClient> others = othersOfEqualOrder(clients, cluster);
-                if (!others.isEmpty()) {
-                    P2pReactiveDiscoveryClient yielding = cluster.yieldingTo(others, newAnswers());
-                    int index = moveBefore(clients, cluster, others.get(0));
-                    clients.set(index, yielding);
-                    clients.subList(index + 1, clients.size()).replaceAll(other -> new HeldBackClient(other, yielding));
-                }
-            }
-        }
-    }
-
-    private static <C extends Ordered> List<C> othersOfEqualOrder(List<C> clients, C cluster) {
-        return clients.stream()
-                .filter(client -> !client.equals(cluster) && client.getOrder() == cluster.getOrder())
-                .toList();
-    }
-
-    /** Returns the cluster's new index. The list may have a fixed size. */
-    private static <C> int moveBefore(List<C> clients, C cluster, C other) {
-        int from = clients.indexOf(cluster);
-        int to = Math.min(from, clients.indexOf(other));
-        Collections.rotate(clients.subList(to, from + 1), 1);
-        return to;
-    }
-
-    private RegistryAnswers newAnswers() {
-        RegistryAnswers created = new RegistryAnswers(System::nanoTime);
-        answers.add(created);
-        return created;
-    }
-
-    @Override
-    public void destroy() {
-        answers.forEach(RegistryAnswers::interrupt);
+        Collections.rotate(clients.subList(0, index + 1), 1);
+        clients.set(0, beside.apply(type.cast(clients.get(0)), List.copyOf(clients.subList(1, clients.size()))));
+        return true;
     }
 }

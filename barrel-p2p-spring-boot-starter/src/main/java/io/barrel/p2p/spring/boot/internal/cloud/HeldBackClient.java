@@ -7,14 +7,13 @@ import reactor.core.publisher.Mono;
 
 /**
  * A client behind the cluster's in the reactive composite. That composite subscribes to its next client while one is
- * still waiting, and takes the first instance or error of any. So this one leaves the cluster's names to the cluster.
+ * still waiting, and takes the first instance or error of any. So the cluster's client asks this one instead.
  */
-record HeldBackClient(ReactiveDiscoveryClient client, P2pReactiveDiscoveryClient cluster)
-        implements ReactiveDiscoveryClient {
+record HeldBackClient(ReactiveDiscoveryClient client) implements ReactiveDiscoveryClient {
 
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-        return cluster.instancesOr(serviceId, () -> client.getInstances(serviceId));
+        return Flux.empty();
     }
 
     @Override

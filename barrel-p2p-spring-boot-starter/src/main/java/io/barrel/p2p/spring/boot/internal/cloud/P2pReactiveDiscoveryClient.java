@@ -1,39 +1,36 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
-import io.barrel.p2p.internal.base.concurrent.Throwables;
-import io.barrel.p2p.spring.boot.internal.cloud.RegistryAnswers.Reply;
+import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Supplier;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.commons.publisher.CloudFlux;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** The reactive variant of {@link P2pDiscoveryClient}: looks up instances when it is subscribed to. */
 public final class P2pReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
     private final WebInstances instances;
     private final int order;
-    private final List<ReactiveDiscoveryClient> preferred;
-    private final RegistryAnswers answers;
+    private final List<ReactiveDiscoveryClient> others;
+    private final RegistryFailures failures = new RegistryFailures();
+
+    private record Answer(ReactiveDiscoveryClient client, Flux<ServiceInstance> instances) {}
 
     /** Creates a client with the given order among the application's discovery clients. */
     public P2pReactiveDiscoveryClient(WebInstances instances, int order) {
-        this(instances, order, List.of(), new RegistryAnswers(System::nanoTime));
+        this(instances, order, List.of());
     }
 
-    private P2pReactiveDiscoveryClient(
-            WebInstances instances, int order, List<ReactiveDiscoveryClient> preferred, RegistryAnswers answers) {
+    private P2pReactiveDiscoveryClient(WebInstances instances, int order, List<ReactiveDiscoveryClient> others) {
         this.instances = instances;
         this.order = order;
-        this.preferred = preferred;
-        this.answers = answers;
+        this.others = others;
     }
 
-    /** A client that returns the instances of the first of those clients that knows a name of the cluster too. */
-    P2pReactiveDiscoveryClient yieldingTo(List<ReactiveDiscoveryClient> others, RegistryAnswers theirAnswers) {
-        return new P2pReactiveDiscoveryClient(instances, order, others, theirAnswers);
+    /** A client that answers for those too. For a name of the cluster, it waits for those of lower or equal order. */
+    P2pReactiveDiscoveryClient beside(List<ReactiveDiscoveryClient> clients) {
+        return new P2pReactiveDiscoveryClient(instances, order, clients);
     }
 
     @Override
@@ -41,42 +38,29 @@ public final class P2pReactiveDiscoveryClient implements ReactiveDiscoveryClient
         return "Barrel P2P Reactive Discovery Client";
     }
 
+    /** As in the reactive composite, the others are called on this thread, and the first that emits instances wins. */
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-        return instancesOr(serviceId, Flux::empty);
+        List<Answer> answers = others.stream()
+                .map(other -> new Answer(other, ApplicationCode.call(() -> other.getInstances(serviceId), Flux::error)))
+                .toList();
+        return Flux.defer(() -> instances.of(serviceId).isEmpty()
+                ? CloudFlux.firstNonEmpty(
+                        answers.stream().map(Answer::instances).toList())
+                : preferred(answers, serviceId)
+                        .switchIfEmpty(Flux.defer(() -> Flux.fromIterable(instances.of(serviceId)))));
     }
 
-    /** The instances of a name of the cluster, or the fallback for any other name. */
-    Flux<ServiceInstance> instancesOr(String serviceId, Supplier<Flux<ServiceInstance>> fallback) {
-        return Flux.defer(() -> {
-            List<ServiceInstance> members = List.copyOf(instances.of(serviceId));
-            if (members.isEmpty()) {
-                return fallback.get();
-            }
-            if (preferred.isEmpty()) {
-                return Flux.fromIterable(members);
-            }
-            return await(answers.replyFor(serviceId, () -> listedByOthers(serviceId)))
-                    .flatMapIterable(listed -> listed.isEmpty() ? members : listed);
-        });
-    }
-
-    private static Mono<List<ServiceInstance>> await(Reply reply) {
-        Mono<List<ServiceInstance>> listed = Mono.fromFuture(reply.listed());
-        return reply.listed().isDone() ? listed : listed.timeout(reply.patience(), Mono.just(List.of()));
-    }
-
-    /** As in the reactive composite, the first client that emits instances wins. Blocks the question's thread. */
-    private List<ServiceInstance> listedByOthers(String serviceId) {
-        List<ServiceInstance> first = Flux.fromIterable(preferred)
-                .flatMap(other -> Flux.defer(() -> other.getInstances(serviceId))
+    private Flux<ServiceInstance> preferred(List<Answer> answers, String serviceId) {
+        return Flux.fromIterable(answers)
+                .filter(answer -> answer.client().getOrder() <= order)
+                .flatMap(answer -> answer.instances()
                         .collectList()
-                        .doOnError(failure -> RegistryQuestion.logFailure(
-                                other.description(), serviceId, Throwables.printable(failure)))
+                        .doOnError(failure -> failures.log(answer.client().getClass(), serviceId, failure))
                         .onErrorComplete())
                 .filter(listed -> !listed.isEmpty())
-                .blockFirst();
-        return Objects.requireNonNullElse(first, List.of());
+                .next()
+                .flatMapIterable(listed -> listed);
     }
 
     @Override
