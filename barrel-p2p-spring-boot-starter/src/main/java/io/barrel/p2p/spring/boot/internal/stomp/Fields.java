@@ -45,6 +45,12 @@ final class Fields {
         return field;
     }
 
+    static void skip(ByteBuffer in, int fields) {
+        for (int i = 0; i < fields; i++) {
+            read(in);
+        }
+    }
+
     static byte[] readBytes(ByteBuffer in) {
         ByteBuffer field = read(in);
         byte[] bytes = new byte[field.remaining()];

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
+import io.barrel.p2p.spring.boot.internal.stomp.TypedHeaders.UnsupportedHeaderException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
@@ -36,8 +37,10 @@ record ForwardedMessage(Target target, Message<byte[]> message) {
             SimpMessageHeaderAccessor.SUBSCRIPTION_ID_HEADER,
             "stompCommand");
 
-    static Fields encode(
-            Target target, @Nullable String session, MessageHeaders headers, byte[] payload, TypedHeaders typed) {
+    private static final int FIELDS_BEFORE_HEADERS = 6;
+
+    static Fields encode(Target target, @Nullable String session, MessageHeaders headers, byte[] payload)
+            throws UnsupportedHeaderException {
         Fields nativeHeaders = new Fields();
         if (headers.get(SimpMessageHeaderAccessor.NATIVE_HEADERS) instanceof Map<?, ?> all) {
             all.forEach((name, values) -> ((List<?>) values)
@@ -50,10 +53,16 @@ record ForwardedMessage(Target target, Message<byte[]> message) {
                 .add(Objects.toString(headers.get(MessageHeaders.CONTENT_TYPE), ""))
                 .add(nativeHeaders)
                 .add(payload)
-                .add(typed.write(headers, target == Target.SESSION ? OF_A_FRAME : Set.of()));
+                .add(TypedHeaders.write(headers, target == Target.SESSION ? OF_A_FRAME : Set.of()));
     }
 
-    static ForwardedMessage decode(ByteBuffer in, TypedHeaders typed) {
+    /** Whether a header of an encoded message holds a {@link java.util.UUID}. */
+    static boolean hasUuid(ByteBuffer in) {
+        Fields.skip(in, FIELDS_BEFORE_HEADERS);
+        return TypedHeaders.hasUuid(Fields.read(in));
+    }
+
+    static ForwardedMessage decode(ByteBuffer in, TypedHeaders typed) throws UnsupportedHeaderException {
         Target target = Target.valueOf(Fields.readText(in).toUpperCase(Locale.ROOT));
         SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
         String destination = Fields.readText(in);

@@ -40,6 +40,9 @@ final class Instances {
     /** Release 9 sends logouts and frames for sessions only to instances with this metadata. */
     private static final String REVISION = "revision";
 
+    /** The revision of release 9, which reads a UUID as text. An interceptor there would not recognize the header. */
+    private static final String WITHOUT_UUIDS = "2";
+
     /** What a node charges for a queued message besides its payload (docs/reference/limits.md). */
     private static final int OVERHEAD_BYTES = 512;
 
@@ -81,8 +84,8 @@ final class Instances {
             }
         });
         Map<String, String> metadata = scope.name()
-                .map(own -> Map.of(ID, id, REVISION, "2", SCOPE, own))
-                .orElse(Map.of(ID, id, REVISION, "2"));
+                .map(own -> Map.of(ID, id, REVISION, "3", SCOPE, own))
+                .orElse(Map.of(ID, id, REVISION, "3"));
         registrations =
                 List.of(node.messaging().handle(name, handler), node.services().register(name, metadata, handler));
     }
@@ -119,11 +122,12 @@ final class Instances {
 
     private Recipient recipient(ServiceInstance other) {
         String itsId = other.metadata().getOrDefault(ID, "");
+        boolean readsUuids = !WITHOUT_UUIDS.equals(other.metadata().get(REVISION));
         return known.compute(
                 other.node(),
                 (to, old) -> old != null && old.id.equals(itsId)
                         ? old
-                        : new Recipient(to, itsId, new SendBackpressure(), new AtomicBoolean()));
+                        : new Recipient(to, itsId, readsUuids, new SendBackpressure(), new AtomicBoolean()));
     }
 
     /** Notifies the instances that have missed messages, once they are back. To be called periodically. */
@@ -216,8 +220,15 @@ final class Instances {
         return content;
     }
 
-    /** An oversized message is no fault of the recipient, and no gap. */
+    /** A message that is oversized or has a header that the recipient cannot read is no gap. */
     private void send(Recipient to, String what, ByteBuffer payload) {
+        if (!to.readsUuids && ForwardedMessage.hasUuid(Fields.read(payload.duplicate()))) {
+            problems.onRefused(
+                    what,
+                    "a header holds a UUID, which release 9 on " + to.node + " cannot read",
+                    "Upgrade all instances, or send the UUID as text until then.");
+            return;
+        }
         int size = payload.remaining();
         int permits = to.backpressure.acquire(size + OVERHEAD_BYTES);
         node.messaging().send(to.node, name, payload).whenComplete((sent, failure) -> {
@@ -235,5 +246,6 @@ final class Instances {
         });
     }
 
-    private record Recipient(NodeId node, String id, SendBackpressure backpressure, AtomicBoolean gap) {}
+    private record Recipient(
+            NodeId node, String id, boolean readsUuids, SendBackpressure backpressure, AtomicBoolean gap) {}
 }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
 import io.barrel.p2p.spring.boot.internal.stomp.ForwardedMessage.Target;
+import io.barrel.p2p.spring.boot.internal.stomp.TypedHeaders.UnsupportedHeaderException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -143,17 +144,30 @@ final class MessageForwarder implements ExecutorChannelInterceptor {
     }
 
     private Optional<Fields> encode(String what, Target target, @Nullable String session, Message<?> message) {
-        if (message.getPayload() instanceof byte[] payload) {
-            return Optional.of(ForwardedMessage.encode(target, session, message.getHeaders(), payload, typed));
+        if (!(message.getPayload() instanceof byte[] payload)) {
+            String type = message.getPayload().getClass().getName();
+            instances.problems.onRefused(what, "its payload is a " + type, "Send a byte[], or use convertAndSend.");
+            return Optional.empty();
         }
-        String type = message.getPayload().getClass().getName();
-        instances.problems.onRefused(what, "its payload is a " + type, "Send a byte[], or use convertAndSend.");
-        return Optional.empty();
+        try {
+            return Optional.of(ForwardedMessage.encode(target, session, message.getHeaders(), payload));
+        } catch (UnsupportedHeaderException e) {
+            String fix = "Use text, a number, a boolean, a UUID, an enum or a collection of those.";
+            instances.problems.onRefused(what, String.valueOf(e.getMessage()), fix);
+            return Optional.empty();
+        }
     }
 
     /** Handles a message of another instance. It bypasses the inbound channels, so it is not forwarded again. */
     void deliver(ByteBuffer content) {
-        ForwardedMessage forwarded = ForwardedMessage.decode(content, typed);
+        try {
+            deliver(ForwardedMessage.decode(content, typed));
+        } catch (UnsupportedHeaderException e) {
+            instances.problems.onUnreadable(e.getMessage() + " that this instance lacks");
+        }
+    }
+
+    private void deliver(ForwardedMessage forwarded) {
         String session =
                 SimpMessageHeaderAccessor.getSessionId(forwarded.message().getHeaders());
         if (session == null || sessions.contains(session)) {

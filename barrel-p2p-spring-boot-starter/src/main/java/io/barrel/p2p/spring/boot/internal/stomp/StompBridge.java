@@ -73,7 +73,7 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
                 sessions,
                 localPrefixes,
                 instances,
-                new TypedHeaders(beans.getClassLoader(), instances.problems));
+                new TypedHeaders(beans.getClassLoader()));
         this.presence = new Presence(users, beans);
         this.closer = new ClusterSessions(beans.getBean(OpenSockets.class), users.local, instances);
     }

@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.base.text.LogSafeText;
-import org.jspecify.annotations.Nullable;
 
 /** The problems of the bridge, in the terms of STOMP. The only class here that uses internal API. Thread-safe. */
 final class StompProblems {
@@ -32,27 +31,21 @@ final class StompProblems {
     }
 
     void onRefused(String what, String reason, String fix) {
-        String latest = what + " did not reach other instances, because " + reason;
+        onFailed(what + " did not reach other instances, because " + reason, fix);
+    }
+
+    void onUnreadable(String reason) {
+        onFailed(
+                "A message of another instance was dropped, because " + reason,
+                "Run the same release of the application on all instances.");
+    }
+
+    private void onFailed(String latest, String fix) {
         problems.record(CALLS_FAILING, subject, count -> CALLS_FAILING.warning(subject, failed(count, latest), fix));
     }
 
     private static String failed(long count, String latest) {
         return Problem.count(count, "failed STOMP message") + " so far. " + LogSafeText.of(latest) + ".";
-    }
-
-    void onHeaderStays(String name, @Nullable String type) {
-        String fix = "Use text, a number, a boolean, an enum or a collection of those.";
-        onHeader(LogSafeText.of(name), "is missing on other instances, because it holds a " + type, fix);
-    }
-
-    void onHeaderUnknown(String name) {
-        String fix = "Run the same release of the application on all instances.";
-        onHeader(LogSafeText.of(name), "has arrived as text, because this instance lacks its enum constant", fix);
-    }
-
-    private void onHeader(String name, String cause, String fix) {
-        problems.record(GUARANTEE_WEAKENED.warning(
-                "stomp-header:" + name, "The STOMP header " + name + " " + cause + ".", fix));
     }
 
     void onSocketsUnknown() {

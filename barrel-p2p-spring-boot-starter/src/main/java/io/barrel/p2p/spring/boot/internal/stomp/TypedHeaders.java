@@ -7,45 +7,57 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
 
 /** Writes and reads the headers that are not native, each value as the name of its type and a text. Thread-safe. */
 final class TypedHeaders {
 
-    private static final Pattern OF_SPRING =
-            Pattern.compile("(simp|stomp)\\p{Lu}.*|id|timestamp|contentType|nativeHeaders"
+    /** By their full names, because a header of the application may begin like them. */
+    private static final Pattern OF_SPRING = Pattern.compile(
+            "simp(Destination|OrigDestination|MessageType|SessionId|SessionAttributes|SubscriptionId|User|Heartbeat"
+                    + "|ConnectMessage|DisconnectMessage|IgnoreError|NextMessageTask)|stomp(Command|Credentials)"
+                    + "|id|timestamp|contentType|nativeHeaders"
                     + "|conversionHint|lookupDestination|replyChannel|errorChannel|org\\.springframework\\..*"
                     + "|DestinationVariableMethodArgumentResolver\\.templateVariables");
 
-    private static final Set<Class<?>> SIMPLE = Set.of(String.class, Character.class, Boolean.class);
+    private static final Set<Class<?>> SIMPLE = Set.of(String.class, Character.class, Boolean.class, UUID.class);
 
     private final @Nullable ClassLoader loader;
-    private final StompProblems problems;
 
-    TypedHeaders(@Nullable ClassLoader loader, StompProblems problems) {
+    /** A header cannot arrive as it is. It may restrict who gets its message, so that must not arrive either. */
+    static final class UnsupportedHeaderException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        UnsupportedHeaderException(String header, @Nullable String type, @Nullable Throwable cause) {
+            super("its header " + header + " holds a " + type, cause);
+        }
+    }
+
+    TypedHeaders(@Nullable ClassLoader loader) {
         this.loader = loader;
-        this.problems = problems;
     }
 
     /** The application's headers, and those of Spring that are named. */
-    Fields write(Map<String, Object> headers, Set<String> ofSpring) {
+    static Fields write(Map<String, Object> headers, Set<String> ofSpring) throws UnsupportedHeaderException {
         Fields all = new Fields();
-        headers.forEach((name, value) -> {
-            if (value != null
+        for (Map.Entry<String, Object> header : headers.entrySet()) {
+            String name = header.getKey();
+            if (header.getValue() != null
                     && (ofSpring.contains(name) || !OF_SPRING.matcher(name).matches())) {
-                write(all, name, value);
+                write(all, name, header.getValue());
             }
-        });
+        }
         return all;
     }
 
-    private void write(Fields all, String name, Object header) {
+    private static void write(Fields all, String name, Object header) throws UnsupportedHeaderException {
         Fields values = new Fields();
         for (Object value : header instanceof Collection<?> elements ? elements : Set.of(header)) {
             if (value instanceof Enum<?> constant) {
@@ -54,8 +66,8 @@ final class TypedHeaders {
                 values.add((value instanceof CharSequence ? String.class : value.getClass()).getName())
                         .add(value.toString());
             } else {
-                problems.onHeaderStays(name, ClassUtils.getDescriptiveType(value));
-                return;
+                throw new UnsupportedHeaderException(
+                        name, value == null ? null : value.getClass().getTypeName(), null);
             }
         }
         all.add(name)
@@ -67,7 +79,7 @@ final class TypedHeaders {
         return SIMPLE.contains(type) || NumberUtils.STANDARD_NUMBER_TYPES.contains(type) || type.isEnum();
     }
 
-    void read(ByteBuffer in, BiConsumer<String, Object> headers) {
+    void read(ByteBuffer in, BiConsumer<String, Object> headers) throws UnsupportedHeaderException {
         while (in.hasRemaining()) {
             String name = Fields.readText(in);
             String shape = Fields.readText(in);
@@ -79,17 +91,30 @@ final class TypedHeaders {
         }
     }
 
-    /** Initializes no class but an enum. The name stands in for an unknown constant, which may restrict the message. */
-    private Object parse(String header, String typeName, String text) {
+    /** Initializes no class but an enum. */
+    private Object parse(String header, String typeName, String text) throws UnsupportedHeaderException {
         try {
             Class<?> type = Class.forName(typeName, false, loader);
-            return travels(type)
-                    ? Objects.requireNonNull(
-                            DefaultConversionService.getSharedInstance().convert(text, type))
-                    : text;
+            if (!travels(type)) {
+                throw new UnsupportedHeaderException(header, typeName, null);
+            }
+            return Objects.requireNonNull(
+                    DefaultConversionService.getSharedInstance().convert(text, type));
         } catch (ClassNotFoundException | ConversionException unknown) {
-            problems.onHeaderUnknown(header);
-            return text;
+            throw new UnsupportedHeaderException(header, typeName, unknown);
         }
+    }
+
+    /** Whether one of the written headers holds a {@link UUID}. */
+    static boolean hasUuid(ByteBuffer in) {
+        while (in.hasRemaining()) {
+            Fields.skip(in, 2);
+            for (ByteBuffer pairs = Fields.read(in); pairs.hasRemaining(); Fields.skip(pairs, 1)) {
+                if (Fields.readText(pairs).equals(UUID.class.getName())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

@@ -1,14 +1,11 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.verifyNoInteractions;
 
 import io.barrel.p2p.spring.boot.internal.stomp.ForwardedMessage.Target;
+import io.barrel.p2p.spring.boot.internal.stomp.TypedHeaders.UnsupportedHeaderException;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -19,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,13 +31,14 @@ import org.springframework.util.MimeTypeUtils;
 
 class ForwardedMessageTests {
 
-    private final StompProblems problems = mock(StompProblems.class);
-    private final TypedHeaders typed = new TypedHeaders(getClass().getClassLoader(), problems);
+    private final TypedHeaders typed = new TypedHeaders(getClass().getClassLoader());
 
     enum Audience {
         STAFF {},
         PUBLIC
     }
+
+    record Customer(int id) {}
 
     static Stream<Object> travelling() {
         return Stream.of(
@@ -56,14 +55,16 @@ class ForwardedMessageTests {
                 BigInteger.TEN.pow(30),
                 new BigDecimal("1.50"),
                 Audience.STAFF,
+                new UUID(1, 2),
                 List.of(),
                 List.of("a", 1, Audience.PUBLIC),
-                Set.of(7L));
+                Set.of(7L, new UUID(1, 2)));
     }
 
     static Stream<Object> staying() {
         return Stream.of(
                 Instant.EPOCH,
+                new Customer(7),
                 new byte[1],
                 Map.of("a", "b"),
                 List.of(List.of()),
@@ -71,42 +72,45 @@ class ForwardedMessageTests {
                 new AtomicLong());
     }
 
-    private ByteBuffer encoded(Object header) {
-        return ForwardedMessage.encode(
-                        Target.BROKER, null, new MessageHeaders(Map.of("audience", header)), new byte[0], typed)
+    private static ByteBuffer encoded(String name, Object header) throws UnsupportedHeaderException {
+        return ForwardedMessage.encode(Target.BROKER, null, new MessageHeaders(Map.of(name, header)), new byte[0])
                 .toBuffer();
     }
 
-    private MessageHeaders headersOf(ByteBuffer encoded) {
+    private MessageHeaders headersOf(ByteBuffer encoded) throws UnsupportedHeaderException {
         return ForwardedMessage.decode(encoded, typed).message().getHeaders();
     }
 
     @ParameterizedTest
     @MethodSource
-    void travelling(Object header) {
-        assertThat(headersOf(encoded(header)).get("audience")).isEqualTo(header);
-        verifyNoInteractions(problems);
+    void travelling(Object header) throws Exception {
+        assertThat(headersOf(encoded("audience", header)).get("audience")).isEqualTo(header);
     }
 
     @ParameterizedTest
     @MethodSource
     void staying(Object header) {
-        assertThat(headersOf(encoded(header))).doesNotContainKey("audience");
-        verify(problems).onHeaderStays(eq("audience"), any());
+        assertThatExceptionOfType(UnsupportedHeaderException.class)
+                .isThrownBy(() -> encoded("audience", header))
+                .withMessageStartingWith("its header audience holds a");
     }
 
     @Test
-    void unknownEnumArrivesAsItsName() {
-        TypedHeaders olderRelease = new TypedHeaders(new FilteredClassLoader(Audience.class), problems);
-
-        assertThat(ForwardedMessage.decode(encoded(Audience.STAFF), olderRelease)
-                        .message()
-                        .getHeaders())
-                .containsEntry("audience", "STAFF");
-        verify(problems).onHeaderUnknown("audience");
+    void headerThatBeginsLikeOneOfSpringTravels() throws Exception {
+        assertThat(headersOf(encoded("stompTenant", "acme"))).containsEntry("stompTenant", "acme");
     }
 
-    private ByteBuffer encoded() {
+    @Test
+    void messageWithAnUnknownEnumIsRefused() throws Exception {
+        TypedHeaders olderRelease = new TypedHeaders(new FilteredClassLoader(Audience.class));
+        ByteBuffer encoded = encoded("audience", Audience.STAFF);
+
+        assertThatExceptionOfType(UnsupportedHeaderException.class)
+                .isThrownBy(() -> ForwardedMessage.decode(encoded, olderRelease))
+                .withMessageContaining(Audience.class.getName());
+    }
+
+    private static ByteBuffer encoded() throws UnsupportedHeaderException {
         SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
         headers.setDestination("/topic/café");
         headers.setHeader(MessageHeaders.CONTENT_TYPE, "image/png");
@@ -115,12 +119,12 @@ class ForwardedMessageTests {
         headers.setUser(() -> "secret");
         headers.setSessionId("secret");
         headers.setSessionAttributes(Map.of("token", "secret"));
-        return ForwardedMessage.encode(Target.BROKER, null, headers.getMessageHeaders(), new byte[] {0, -1}, typed)
+        return ForwardedMessage.encode(Target.BROKER, null, headers.getMessageHeaders(), new byte[] {0, -1})
                 .toBuffer();
     }
 
     @Test
-    void frameTravelsWithoutItsSender() {
+    void frameTravelsWithoutItsSender() throws Exception {
         Message<byte[]> message = ForwardedMessage.decode(encoded(), typed).message();
 
         SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.wrap(message);
@@ -129,11 +133,10 @@ class ForwardedMessageTests {
         assertThat(headers.getContentType()).isEqualTo(MimeTypeUtils.IMAGE_PNG);
         assertThat(headers.toNativeHeaderMap()).isEqualTo(Map.of("tag", List.of("a:b\n", "")));
         assertThat(StandardCharsets.UTF_8.decode(encoded()).toString()).doesNotContain("secret");
-        verifyNoInteractions(problems);
     }
 
     @Test
-    void truncatedMessageIsRefused() {
+    void truncatedMessageIsRefused() throws Exception {
         for (int length = 0; length < encoded().remaining(); length++) {
             ByteBuffer truncated = encoded().limit(length);
             assertThatThrownBy(() -> ForwardedMessage.decode(truncated, typed))

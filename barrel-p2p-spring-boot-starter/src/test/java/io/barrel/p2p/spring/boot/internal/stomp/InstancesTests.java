@@ -3,8 +3,12 @@ package io.barrel.p2p.spring.boot.internal.stomp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.spring.boot.internal.stomp.ForwardedMessage.Target;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
@@ -14,12 +18,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.messaging.MessageHeaders;
 
 /** Who receives the bridge's messages, in virtual time. */
 class InstancesTests {
@@ -105,6 +112,38 @@ class InstancesTests {
             cluster.advance(PATIENCE);
 
             assertThat(all).map(one -> one.received.size()).containsExactly(0, 1, 1, 0, 0);
+        }
+    }
+
+    /** A node that has left does not know the instance, so another one passes its messages on. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void instanceOfRelease9GetsNoMessageWithAUuid(boolean senderHasLeft) throws Exception {
+        try (InMemoryCluster cluster = cluster(2, 1)) {
+            List<Bridged> all = bridge(cluster);
+            Bridged sender = all.get(1);
+            if (senderHasLeft) {
+                sender.leave();
+                cluster.advance(PATIENCE);
+            }
+            List<Message> released = new ArrayList<>();
+            MessageHandler handler = MessageHandler.consuming(released::add);
+            BarrelP2p old = cluster.add().p2p();
+            old.messaging().handle("stomp:chat", handler);
+            old.services().register("stomp:chat", Map.of("id", "old", "revision", "2"), handler);
+            cluster.advance(PATIENCE);
+
+            for (Object header : List.of(List.of("text", new UUID(1, 2)), "java.util.UUID")) {
+                MessageHeaders headers = new MessageHeaders(Map.of("all", 1, "only", header));
+                sender.instances.sendToAll(
+                        "A message", ForwardedMessage.encode(Target.BROKER, null, headers, new byte[0]));
+            }
+            cluster.advance(PATIENCE);
+
+            assertThat(all.get(0).received).hasSize(2);
+            assertThat(released).hasSize(1);
+            assertThat(all.get(senderHasLeft ? 0 : 1).node.p2p().problems().snapshot())
+                    .anySatisfy(problem -> assertThat(problem.toString()).contains("UUID", "release 9"));
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -397,13 +398,15 @@ class LivePagesTests {
     }
 
     @Test
-    void headerRestrictsAMessageOnEveryInstanceOrIsNamed() throws Exception {
+    void messageTravelsWithAllItsHeadersOrStaysOnItsInstance() throws Exception {
         Tab staff = keep(Tab.open(second, "ada"));
         Tab visitor = keep(Tab.open(second, "eve"));
+        Tab here = keep(Tab.open(first, "ben"));
         SimpMessagingTemplate template = first.context.getBean(SimpMessagingTemplate.class);
 
         for (Map.Entry<String, Object> header : List.of(
                 Map.<String, Object>entry("only", Set.of(staff.session)),
+                Map.<String, Object>entry("order", new UUID(1, 2)),
                 Map.<String, Object>entry("due", Instant.EPOCH))) {
             SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
             headers.setHeader(header.getKey(), header.getValue());
@@ -413,12 +416,12 @@ class LivePagesTests {
         }
         template.convertAndSend("/topic/memo", "end");
 
-        assertThat(staff.untilEnd()).containsExactly("only", "due");
-        assertThat(visitor.untilEnd()).containsExactly("due");
-        keep(Tab.open(first, "ben")).send("SEND\ndestination:/room/7", "with Spring's headers");
+        assertThat(staff.untilEnd()).containsExactly("only", "order");
+        assertThat(visitor.untilEnd()).containsExactly("order");
+        assertThat(here.untilEnd()).containsExactly("order", "due");
+        here.send("SEND\ndestination:/room/7", "with Spring's headers");
         assertThat(visitor.next()).isEqualTo("with Spring's headers");
         assertThat(first.json("/p2p/problems").toString())
-                .containsOnlyOnce("stomp-header:")
-                .contains("stomp-header:due", "java.time.Instant");
+                .contains("1 failed STOMP message", "/topic/memo", "header due holds a java.time.Instant");
     }
 }
