@@ -123,6 +123,8 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <jackson-core.version>3.1.9</jackson-core.version>
         <protobuf.version>4.36.2</protobuf.version>
+        <!-- Newer than the one that Spring Boot manages. -->
+        <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
         <hash4j.version>0.31.0</hash4j.version>
         <!-- Of Spring Cloud 2025.1.4. -->
         <spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
@@ -178,6 +180,11 @@
                 <groupId>com.dynatrace.hash4j</groupId>
                 <artifactId>hash4j</artifactId>
                 <version>${hash4j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.xerial</groupId>
+                <artifactId>sqlite-jdbc</artifactId>
+                <version>${sqlite-jdbc.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.barrel.p2p</groupId>
