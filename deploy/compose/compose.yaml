@@ -68,6 +68,7 @@ services:
     read_only: true
     cap_drop: [ ALL ]
     security_opt: [ "no-new-privileges:true" ]
+    mem_limit: 1g
     volumes:
       - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ../prometheus/rules.yml:/etc/prometheus/rules.yml:ro
@@ -81,6 +82,7 @@ services:
     tmpfs: [ "/tmp:nosuid,nodev,size=64m" ]
     cap_drop: [ ALL ]
     security_opt: [ "no-new-privileges:true" ]
+    mem_limit: 1g
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer

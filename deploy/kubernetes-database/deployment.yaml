@@ -14,6 +14,8 @@ spec:
       labels:
         app.kubernetes.io/name: barrel-p2p
     spec:
+      # The starter does not call the Kubernetes API.
+      automountServiceAccountToken: false
       # A stopping node ends its jobs first. This covers Spring Boot's default timeouts.
       terminationGracePeriodSeconds: 130
       securityContext:
@@ -95,14 +97,23 @@ spec:
             preStop:
               sleep:
                 seconds: 5
+          # Size these for your application. The JVM derives its heap from the limit.
+          resources:
+            requests:
+              cpu: 250m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             capabilities:
               drop: [ ALL ]
           volumeMounts:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # For the data directory and the native libraries, so that the root file system may be read-only.
+        # For the data directory and the native libraries, because the root file system is read-only.
         - name: tmp
-          emptyDir: {}
+          emptyDir:
+            sizeLimit: 1Gi

@@ -22,9 +22,11 @@ spec:
       ports:
         - port: p2p
           protocol: UDP
-    # Prometheus, in any namespace.
+    # Prometheus. Name its namespace here: a pod of any other can give itself this label, and the port serves the application too.
     - from:
-        - namespaceSelector: {}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
           podSelector:
             matchLabels:
               app.kubernetes.io/name: prometheus

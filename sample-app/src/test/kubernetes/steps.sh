@@ -56,6 +56,8 @@ take_manifests() {
     if [ $CHOICE = database ]; then
         add_data_source
         set_variable BARREL_P2P_JDBC_INITIALIZESCHEMA always
+        # The sample's own files. These manifests have no volume at its default.
+        set_variable SAMPLE_DIRECTORY /tmp/sample
     fi
 }
 
@@ -66,7 +68,7 @@ replicas() { edit "s/replicas: .*/replicas: $1/"; }
 set_variable() { unset_variable "$1"; edit "s|^          env:\$|&\n            - name: $1\n              value: \"$2\"|"; }
 unset_variable() { edit -zE "s/ +- name: $1\n( {14}[^\n]*\n)+//; s/- op: add\n[^\n]*\n  value: \{ name: $1,[^\n]*\n//"; }
 image_tag() { sed -i "s/newTag: .*/newTag: $1/" "$MANIFESTS/kustomization.yaml"; }
-new_cookie() { echo "BARREL_P2P_COOKIE=$(head -c 32 /dev/urandom | base64)" > cookie.env; }
+new_cookie() { (umask 077; echo "BARREL_P2P_COOKIE=$(head -c 32 /dev/urandom | base64)" > cookie.env); }
 
 add_data_source() {
     set_variable SPRING_AUTOCONFIGURE_EXCLUDE ""

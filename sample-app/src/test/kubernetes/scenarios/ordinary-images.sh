@@ -1,4 +1,5 @@
-# The manifests for a database run images that were not built for the starter. Each is rolled out over the one before.
+# The manifests for a database run images that were not built for the starter, on a read-only root file system.
+# Each is rolled out over the one before.
 # Variants: database
 . "$(dirname "$0")/../control-plane.sh"
 
@@ -9,12 +10,6 @@ nothing_is_lost
 
 situation "an image from the buildpacks"
 image_tag buildpack
-apply
-await_rollout 2
-nothing_is_lost
-
-situation "a read-only root file system"
-edit 's/^\( *\)allowPrivilegeEscalation: false$/&\n\1readOnlyRootFilesystem: true/'
 apply
 await_rollout 2
 nothing_is_lost

@@ -156,7 +156,7 @@ class ComposeFileTests {
         assertThat(compose.nodes())
                 .allSatisfy(node -> assertThat(compose.environment(node).get("BARREL_P2P_COOKIE"))
                         .startsWith("${BARREL_P2P_COOKIE:?"));
-        assertThat(DeployFiles.text(PAGE)).contains("BARREL_P2P_COOKIE=$(", "> deploy/compose/.env");
+        assertThat(DeployFiles.text(PAGE)).contains("(umask 077; echo \"BARREL_P2P_COOKIE=$(", "> deploy/compose/.env");
         assertThat(DeployFiles.text(DeployFiles.DEPLOY.resolve(".gitignore"))).contains("/compose/.env\n");
         assertThat(Files.readAllLines(DeployFiles.DEPLOY.resolve(".gitignore"))).doesNotContain("!");
     }

@@ -164,6 +164,15 @@ class KubernetesManifestsTests {
     }
 
     @Test
+    void policyAdmitsOnlyOneOtherNamespace() {
+        assertThat(manifests.one(NetworkPolicy.class).getSpec().getIngress())
+                .flatMap(rule -> rule.getFrom())
+                .filteredOn(peer -> peer.getNamespaceSelector() != null)
+                .extracting(peer -> peer.getNamespaceSelector().getMatchLabels())
+                .containsExactly(Map.of("kubernetes.io/metadata.name", "monitoring"));
+    }
+
+    @Test
     void overlayEnablesTheDatabaseAndChangesNothingElse() {
         String overlay = workload == Workload.STATEFUL_SET ? "with-volumes" : "without-volumes";
         KubernetesManifests moved =
@@ -209,7 +218,7 @@ class KubernetesManifestsTests {
         assertThat(manifests.container().getEnv()).noneMatch(variable -> COOKIE.equals(variable.getName()));
         assertThat(DeployFiles.strings(secret.path("envs"))).containsExactly("cookie.env");
         assertThat(DeployFiles.text(DeployFiles.PROJECT.resolve("docs/how-to/kubernetes.md")))
-                .contains(COOKIE + "=$(", "> deploy/kubernetes/cookie.env");
+                .contains("(umask 077; echo \"" + COOKIE + "=$(", "> deploy/kubernetes/cookie.env");
         assertThat(DeployFiles.text(DeployFiles.DEPLOY.resolve(".gitignore"))).contains("/kubernetes/cookie.env\n");
     }
 
@@ -253,7 +262,6 @@ class KubernetesManifestsTests {
         assertThat(pod.getSecurityContext().getRunAsUser()).isPositive();
         assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
         assertThat(pod.getSecurityContext().getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
-        assertThat(pod.getAutomountServiceAccountToken()).isFalse();
         assertThat(pod.getEnableServiceLinks()).isFalse();
         assertThat(pod.getContainers()).singleElement().satisfies(container -> {
             assertThat(container.getSecurityContext().getAllowPrivilegeEscalation())
@@ -263,7 +271,6 @@ class KubernetesManifestsTests {
                     .containsExactly("ALL");
             assertThat(container.getSecurityContext().getCapabilities().getAdd())
                     .isEmpty();
-            assertThat(container.getResources().getLimits()).containsKey("memory");
         });
     }
 

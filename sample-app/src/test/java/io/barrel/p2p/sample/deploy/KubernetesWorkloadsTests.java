@@ -51,6 +51,20 @@ class KubernetesWorkloadsTests {
         assertThat(database.environment("10.0.0.7").get("BARREL_P2P_DATADIR")).startsWith("/tmp/");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void podsHaveLimitsAReadOnlyRootAndNoToken(Workload workload) {
+        KubernetesManifests manifests = new KubernetesManifests(workload);
+        Container container = manifests.container();
+
+        assertThat(manifests.pod().getAutomountServiceAccountToken()).isFalse();
+        assertThat(container.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
+        assertThat(container.getResources().getRequests()).containsKeys("cpu", "memory");
+        assertThat(container.getResources().getLimits()).containsKey("memory");
+        assertThat(manifests.pod().getVolumes())
+                .allMatch(volume -> volume.getEmptyDir().getSizeLimit() != null);
+    }
+
     /** A constraint of the pod's own would replace the scheduler's defaults. */
     @ParameterizedTest
     @EnumSource
