@@ -142,8 +142,8 @@ public final class LoopbackGuard {
     }
 
     /**
-     * Fails if a node of another host uses a shared discovery directory. Each node writes its file first, so of two that start
-     * together, at least one finds the other.
+     * Fails if a node of another host uses a shared discovery directory. Each node writes its file first, so of two
+     * that start together, at least one finds the other.
      */
     void checkDirectories(Peer self) {
         if (!confined || !refusesOtherHosts(config)) {
