@@ -12,6 +12,7 @@ import io.barrel.p2p.path.PeerPath;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.node.PatientNodes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -111,12 +112,15 @@ class PathsTests extends LocalNodesTest {
     /** The address of the contact does not exist. */
     @Test
     void contactIsReachedOverTheRelayOfTheConfiguration() {
-        LocalNode node = start("n0");
+        LocalNode node = start("n0", builder -> PatientNodes.configure(builder, "a secret"));
         PeerAddress address = node.p2p.node().orElseThrow().self().address();
         DatagramRelay relay = (name, advertised) -> name.equals(node.name) ? Optional.of(address) : Optional.empty();
 
         LocalNode other = start(
-                "n1", builder -> builder.contactNodes(List.of("n0@test:9")).with(relay));
+                "n1",
+                builder -> PatientNodes.configure(builder, "a secret")
+                        .contactNodes(List.of("n0@test:9"))
+                        .with(relay));
 
         awaitPeers(node, other);
     }
