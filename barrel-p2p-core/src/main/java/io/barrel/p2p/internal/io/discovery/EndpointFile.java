@@ -61,7 +61,7 @@ public final class EndpointFile {
         Optional<String> writer =
                 text.lines().filter(line -> line.startsWith(HOST)).findFirst();
         Optional<String> reader = ThisHost.id().map(HOST::concat);
-        return writer.isPresent() && reader.isPresent() ? !writer.equals(reader) : !ThisHost.has(address);
+        return (writer.isPresent() && reader.isPresent()) ? !writer.equals(reader) : !ThisHost.has(address);
     }
 
     /**
