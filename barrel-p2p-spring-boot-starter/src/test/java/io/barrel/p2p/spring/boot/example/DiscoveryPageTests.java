@@ -65,7 +65,11 @@ class DiscoveryPageTests {
                 .findFirst()
                 .orElseThrow();
         return NodeApplication.start(
-                WebApplicationType.NONE, List.of(TableDiscovery.class, Table.class), data, backends.strip());
+                WebApplicationType.NONE,
+                List.of(TableDiscovery.class, Table.class),
+                data,
+                backends.strip(),
+                "barrel.p2p.cookie=a secret");
     }
 
     /** In memory, for both nodes are of this process. */

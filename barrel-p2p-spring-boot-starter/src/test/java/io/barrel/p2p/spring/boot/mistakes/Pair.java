@@ -53,6 +53,7 @@ final class Pair implements AutoCloseable {
                 sources,
                 directory.resolve(name),
                 "barrel.p2p.node-name=" + name + "@127.0.0.1",
+                "barrel.p2p.cookie=a secret of these tests",
                 "barrel.p2p.membership.base-backoff=20ms",
                 "barrel.p2p.claim.arrival-timeout=1s",
                 "barrel.p2p.claim.stop-timeout=2s",

@@ -208,9 +208,9 @@ class LimitProblemTests extends ProblemRows {
     void propertyIsMisspelled() {
         Instance a = cluster.start("a");
         absentOn(a);
-        a.start("barrel.p2p.trust-mode=strict");
-        begins("warning", "barrel.p2p.trust-mode");
-        endsAfter("remove it", () -> a.start("barrel.p2p.trust-mode"));
+        a.start("barrel.p2p.max-pins=9");
+        begins("warning", "barrel.p2p.max-pins");
+        endsAfter("remove it", () -> a.start("barrel.p2p.max-pins"));
     }
 
     @Row(ProblemCode.CONFIGURATION_IGNORED)
