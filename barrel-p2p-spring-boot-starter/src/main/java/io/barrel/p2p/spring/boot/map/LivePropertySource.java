@@ -13,6 +13,8 @@ import org.springframework.util.StringUtils;
 final class LivePropertySource extends EnumerablePropertySource<Map<String, String>> {
 
     private final Collection<String> prefixes;
+
+    @SuppressWarnings("ThreadLocalUsage") // each application has its own live properties
     private final ThreadLocal<Function<String, @Nullable String>> substitutes = new ThreadLocal<>();
 
     LivePropertySource(String name, Collection<String> prefixes) {
