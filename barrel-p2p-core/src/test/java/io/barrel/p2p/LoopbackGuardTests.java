@@ -57,7 +57,6 @@ class LoopbackGuardTests extends LocalNodesTest {
                 setting("advertise-address is " + ELSEWHERE, node -> node.advertiseHost(ELSEWHERE)),
                 setting(ELSEWHERE + ":1", node -> node.contactNodes(List.of("localhost:1", ELSEWHERE + ":1"))),
                 setting("b@" + ELSEWHERE, node -> node.contactNodes(List.of("b@" + ELSEWHERE + ":1"))),
-                setting("is not at 127.0.0.1", node -> node.contactNodes(List.of("127.0.1.1:1"))),
                 setting(
                         "dns:" + ELSEWHERE,
                         node -> node.discovery(List.of(new DnsDiscovery(List.of(new ContactSpec.Dns(ELSEWHERE, 1)))))),
@@ -93,6 +92,21 @@ class LoopbackGuardTests extends LocalNodesTest {
             assertThat(b.contact()).contains("127.0.0.1:");
             assertThat(log.messages()).hasSize(3).allMatch(line -> line.contains("loopback only"));
         }
+    }
+
+    @Test
+    @Requires(HostFeature.LOOPBACK_RANGE)
+    void nodeListensAtTheLoopbackAddressOfItsSeedNodes() {
+        assertThat(startUnbound("a", node -> node.contactNodes(List.of("127.0.1.1:1")))
+                        .contact())
+                .contains("127.0.1.1:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"\"", "'barrel_p2p'", "barrel_p2p\r", "choose-a-secret-of-your-own"})
+    void cookieThatAnybodyKnowsIsNoSecret(String cookie) {
+        assertRefused(
+                "bind-address", node -> PatientNodes.configure(node, cookie).bindAddress("0.0.0.0"));
     }
 
     @Test
@@ -132,7 +146,7 @@ class LoopbackGuardTests extends LocalNodesTest {
         Path file = endpointFile(address);
 
         assertRefused(file.toString(), this::sharingADirectory);
-        assertThat(base.resolve("shared").toFile().list()).containsExactly("far@test.endpoint");
+        assertThat(base.resolve("shared").toFile().list()).containsExactly("far@far.endpoint");
     }
 
     @Test
@@ -146,8 +160,8 @@ class LoopbackGuardTests extends LocalNodesTest {
 
     private Path endpointFile(String address) throws IOException {
         return Files.writeString(
-                Files.createDirectory(base.resolve("shared")).resolve("far@test.endpoint"),
-                "barrel-p2p endpoint 1\nnode far@test\naddress " + address);
+                Files.createDirectory(base.resolve("shared")).resolve("far@far.endpoint"),
+                "barrel-p2p endpoint 1\nnode far@far\naddress " + address);
     }
 
     private BarrelP2pConfig.Builder sharingADirectory(BarrelP2pConfig.Builder node) {

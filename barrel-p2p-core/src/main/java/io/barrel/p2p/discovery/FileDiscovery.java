@@ -172,15 +172,15 @@ public final class FileDiscovery extends GradualDiscovery {
     }
 
     /**
-     * A file that a node of another host has renewed within the last half hour.
+     * A file that another host than that of this node has renewed within the last half hour.
      *
      * @hidden
      */
     @InternalApi
-    public Optional<Path> fileOfAnotherHost() throws IOException {
-        for (Entry file : files.fresh(self == null ? null : fileOf(self))) {
+    public Optional<Path> fileOfAnotherHost(NodeId node) throws IOException {
+        for (Entry file : files.fresh(fileOf(node))) {
             try {
-                if (EndpointFile.isOfAnotherHost(read(file.file()), nameOf(file))) {
+                if (EndpointFile.isOfAnotherHost(read(file.file()), nameOf(file), node)) {
                     return Optional.of(file.file());
                 }
             } catch (IOException | MalformedInputException e) {

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.base.Sha256;
 import io.barrel.p2p.internal.base.text.UserText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Set;
 import javax.crypto.Mac;
 
 /** The secret that all nodes of a cluster share. Its text never appears in {@code toString}, logs or errors. */
@@ -16,6 +17,10 @@ public final class Cookie {
      * cookie listens on loopback only, and does not start if a setting reaches beyond its host.
      */
     public static final Cookie PLACEHOLDER = of("barrel_p2p");
+
+    /** The default, and those that the guide and the sample of earlier releases have published. */
+    private static final Set<Cookie> PUBLIC =
+            Set.of(PLACEHOLDER, of("choose-a-secret-of-your-own"), of("sample-only-choose-a-secret-of-your-own"));
 
     private final byte[] secret;
 
@@ -40,6 +45,17 @@ public final class Cookie {
     /** Whether this is the well-known default. */
     public boolean isPlaceholder() {
         return equals(PLACEHOLDER);
+    }
+
+    /**
+     * Whether anybody can know it: it is the default, a published example or empty, apart from quotes and blanks.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean isPublic() {
+        String text = UserText.value(new String(secret, StandardCharsets.UTF_8));
+        return text.isEmpty() || PUBLIC.contains(of(text));
     }
 
     /**

@@ -6,13 +6,13 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
-import io.barrel.p2p.security.TrustMode;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
@@ -169,14 +169,14 @@ final class NodeProblems {
 
     private Stream<Problem> publicCookie() {
         AuthConfig auth = shared.config.auth();
-        if (auth.cookie().isPlaceholder()
-                || auth.trustMode() == TrustMode.STRICT
-                || !auth.previousCookies().contains(Cookie.PLACEHOLDER)) {
+        if (auth.cookie().isPublic()
+                || LoopbackGuard.requiresAPin(auth)
+                || auth.previousCookies().stream().noneMatch(Cookie::isPublic)) {
             return Stream.empty();
         }
         return Stream.of(ProblemCode.PUBLIC_COOKIE.warning(
                 null,
-                "This node still accepts the default cookie, which is public. Anybody who reaches its UDP port can"
+                "This node still accepts a public cookie, such as the default. Anybody who reaches its UDP port can"
                         + " join, and read and change its data.",
                 "Remove it from barrel.p2p.previous-cookies as soon as all nodes have the new cookie."));
     }

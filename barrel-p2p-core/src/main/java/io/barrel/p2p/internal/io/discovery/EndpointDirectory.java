@@ -90,9 +90,9 @@ public final class EndpointDirectory {
     }
 
     /** The files of nodes that probably run, compared with this node's own file, or else with the newest. */
-    public List<Entry> fresh(@Nullable Path localFile) throws IOException {
+    public List<Entry> fresh(Path localFile) throws IOException {
         List<Entry> files = toTry(localFile);
-        Entry own = localFile == null ? null : entry(localFile);
+        Entry own = entry(localFile);
         Entry latest = own != null ? own : files.stream().max(OLDEST_FIRST).orElse(null);
         return files.stream()
                 .filter(entry -> latest != null && !entry.isOlderThan(FRESH, latest))

@@ -52,16 +52,21 @@ public final class EndpointFile {
     }
 
     /**
-     * Whether another host has written that text. May block to resolve a name.
+     * Whether another host than that of {@code self} has written that text. Without the ids, both the address and the
+     * node's name must say so, because a laptop changes its address. May block to resolve a name.
      *
      * @throws MalformedInputException as {@link #parse} does
      */
-    public static boolean isOfAnotherHost(String text, String fileName) {
-        String address = parse(text, fileName).address().host();
+    public static boolean isOfAnotherHost(String text, String fileName, NodeId self) {
+        Peer peer = parse(text, fileName);
         Optional<String> writer =
                 text.lines().filter(line -> line.startsWith(HOST)).findFirst();
         Optional<String> reader = ThisHost.id().map(HOST::concat);
-        return (writer.isPresent() && reader.isPresent()) ? !writer.equals(reader) : !ThisHost.has(address);
+        if (writer.isPresent() && reader.isPresent()) {
+            return !writer.equals(reader);
+        }
+        return !peer.node().host().equals(self.host())
+                && !ThisHost.has(peer.address().host());
     }
 
     /**

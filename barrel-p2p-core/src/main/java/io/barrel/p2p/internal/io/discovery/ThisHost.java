@@ -1,15 +1,17 @@
 package io.barrel.p2p.internal.io.discovery;
 
 import io.barrel.p2p.internal.base.Sha256;
+import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +32,14 @@ public final class ThisHost {
         return addresses(host).stream().anyMatch(ThisHost::isLocal);
     }
 
-    /** Whether two hosts have an address in common. */
-    public static boolean resolvesTo(String host, String other) {
-        return !Collections.disjoint(addresses(host), addresses(other));
+    /** Whether a process of this host may have bound that UDP port. */
+    public static boolean listensAt(PeerAddress address) {
+        try {
+            new DatagramSocket(new InetSocketAddress(address.host(), address.port())).close();
+            return false;
+        } catch (SocketException taken) {
+            return true;
+        }
     }
 
     /**
@@ -49,7 +56,8 @@ public final class ThisHost {
         }
     }
 
-    private static List<InetAddress> addresses(String host) {
+    /** The addresses of a host; none if it is unknown. */
+    public static List<InetAddress> addresses(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException e) {

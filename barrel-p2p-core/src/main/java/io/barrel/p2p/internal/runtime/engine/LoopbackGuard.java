@@ -16,10 +16,9 @@ import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.TrustMode;
 import io.barrel.p2p.wire.Peer;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,9 +55,16 @@ public final class LoopbackGuard {
         this.confined = isOpen(config.auth()) && !runtime.isForTests();
     }
 
-    /** Whether the public cookie is all that a peer needs. In a strict cluster, {@link AuthConfig} rules that out. */
+    /** Whether a public cookie is all that a peer needs. */
     public static boolean isOpen(AuthConfig auth) {
-        return auth.cookie().isPlaceholder() && auth.trustMode() != TrustMode.STRICT;
+        return auth.cookie().isPublic() && !requiresAPin(auth);
+    }
+
+    /** Whether no cookie is enough to join. */
+    public static boolean requiresAPin(AuthConfig auth) {
+        return auth.enabled()
+                && auth.trustMode() == TrustMode.STRICT
+                && auth.cookieOnlyNodes().isEmpty();
     }
 
     /** Whether a setting that reaches beyond this host must fail the start. */
@@ -70,11 +76,11 @@ public final class LoopbackGuard {
     public static NodeStartException refusal(String setting) {
         return new NodeStartException(
                 NodeStartException.Kind.UNSAFE_CONFIGURATION,
-                "barrel.p2p.cookie is empty, missing or the public default, which works only on loopback, but "
+                "barrel.p2p.cookie is empty, missing or public, which works only on loopback, but "
                         + LogSafeText.of(setting) + ".",
                 "To form a cluster with other hosts, " + SET_A_COOKIE + System.lineSeparator()
-                        + "If such a cluster runs already, also set barrel.p2p.previous-cookies=barrel_p2p until all its"
-                        + " nodes have the secret. To run on this host alone, remove that setting.",
+                        + "If such a cluster runs already, also set barrel.p2p.previous-cookies to its cookie, by default"
+                        + " barrel_p2p, until all its nodes have the secret. To run on this host alone, remove that setting.",
                 null);
     }
 
@@ -86,7 +92,7 @@ public final class LoopbackGuard {
         if (refusesOtherHosts(config)) {
             requireLoopback("barrel.p2p.bind-address", config.bindAddress());
             requireLoopback("barrel.p2p.advertise-address", config.advertiseHost());
-            backends.forEach(this::check);
+            backends.forEach(LoopbackGuard::check);
         }
         log.atInfo().log(
                 "This node has no secret, so it listens on loopback only. To open it to other hosts, " + SET_A_COOKIE);
@@ -98,33 +104,29 @@ public final class LoopbackGuard {
         }
     }
 
-    private void check(DiscoveryBackend backend) {
-        if (backend instanceof StaticDiscovery list) {
-            seedNodes(list).forEach(this::check);
-        } else if (backend instanceof DnsDiscovery dns) {
-            dns.names().forEach(this::check);
-        } else if (!(backend instanceof FileDiscovery || backend instanceof NodeRegistry)) {
+    private static void check(DiscoveryBackend backend) {
+        if (!(backend instanceof StaticDiscovery
+                || backend instanceof DnsDiscovery
+                || backend instanceof FileDiscovery
+                || backend instanceof NodeRegistry)) {
             throw refusal("the discovery backend '" + backend.name() + "' may find other hosts");
+        }
+        for (ContactSpec seed : seedNodes(backend)) {
+            if (!ThisHost.isLoopback(hostOf(seed))) {
+                throw refusal("the seed node " + seed + " is not on loopback");
+            }
         }
     }
 
-    private static List<ContactSpec> seedNodes(StaticDiscovery list) {
+    private static List<? extends ContactSpec> seedNodes(DiscoveryBackend backend) {
         try {
-            return list.specs();
+            if (backend instanceof StaticDiscovery list) {
+                return list.specs();
+            }
+            return backend instanceof DnsDiscovery dns ? dns.names() : List.of();
         } catch (IOException e) {
             log.atDebug().setCause(e).log("The topology file is not checked, and discovery will report it");
             return List.of();
-        }
-    }
-
-    /** Instances that bind the default address would miss each other at another one, such as Debian's 127.0.1.1. */
-    private void check(ContactSpec seed) {
-        String host = hostOf(seed);
-        if (!ThisHost.isLoopback(host)) {
-            throw refusal("the seed node " + seed + " is not on loopback");
-        }
-        if (config.bindAddress() == null && !ThisHost.resolvesTo(host, bindAddress())) {
-            throw refusal("the seed node " + seed + " is not at " + bindAddress() + ", where such nodes listen");
         }
     }
 
@@ -141,40 +143,14 @@ public final class LoopbackGuard {
         throw new UnhandledCaseException(seed);
     }
 
-    /**
-     * Fails if a node of another host uses a shared discovery directory. Each node writes its file first, so of two
-     * that start together, at least one finds the other.
-     */
-    void checkDirectories(Peer self) {
-        if (!confined || !refusesOtherHosts(config)) {
-            return;
+    /** Fails if a node of another host uses the same discovery directory or table. */
+    void checkPeers(Peer self) {
+        if (confined && refusesOtherHosts(config)) {
+            OtherHosts others = new OtherHosts(config, self);
+            backends.forEach(backend -> others.in(backend).ifPresent(node -> {
+                throw refusal(node);
+            }));
         }
-        for (DiscoveryBackend backend : backends) {
-            if (backend instanceof FileDiscovery directory && !directory.isWithin(config.dataDir())) {
-                fileOfAnotherHost(directory, self).ifPresent(file -> {
-                    throw refusal(
-                            "a node of another host has written " + file + " (delete that file if the node is gone)");
-                });
-            }
-        }
-    }
-
-    private static Optional<Path> fileOfAnotherHost(FileDiscovery directory, Peer self) {
-        try {
-            directory.announce(self);
-        } catch (IOException e) {
-            log.atDebug().setCause(e).log("This node has no endpoint file, which discovery will report");
-        }
-        Optional<Path> file = Optional.empty();
-        try {
-            file = directory.fileOfAnotherHost();
-            if (file.isPresent()) {
-                directory.withdraw(self.node());
-            }
-        } catch (IOException e) {
-            log.atDebug().setCause(e).log("The discovery directory is not accessible, which discovery will report");
-        }
-        return file;
     }
 
     /** The address to bind. */
@@ -183,7 +159,18 @@ public final class LoopbackGuard {
         if (bind != null) {
             return bind;
         }
-        return confined ? Objects.requireNonNullElse(advertiseHost(), LOOPBACK) : "0.0.0.0";
+        return confined ? Objects.requireNonNullElseGet(advertiseHost(), this::loopback) : "0.0.0.0";
+    }
+
+    /** Where the seed nodes are expected, since this node may be one: also at ::1, or at Debian's 127.0.1.1. */
+    private String loopback() {
+        List<String> expected = backends.stream()
+                .flatMap(backend -> seedNodes(backend).stream())
+                .flatMap(seed -> ThisHost.addresses(hostOf(seed)).stream())
+                .filter(InetAddress::isLoopbackAddress)
+                .map(InetAddress::getHostAddress)
+                .toList();
+        return (expected.isEmpty() || expected.contains(LOOPBACK)) ? LOOPBACK : expected.get(0);
     }
 
     /** The host to advertise; null to derive it from the address that is bound. */

@@ -129,12 +129,13 @@ public final class NodeContext {
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew()),
                     runtime.clock().instant().get(ChronoField.MICRO_OF_SECOND) % 1_000));
 
-            this.bound = runtime.bind(transportConfig(guard.bindAddress(), failed));
+            String bindAddress = guard.bindAddress();
+            this.bound = runtime.bind(transportConfig(bindAddress, failed));
             this.transport = bound.transport();
             opened = transport;
             this.loop = transport.loop();
-            this.address = advertised(node, guard.advertiseHost(), guard.bindAddress());
-            guard.checkDirectories(self());
+            this.address = advertised(node, guard.advertiseHost(), bindAddress);
+            guard.checkPeers(self());
 
             this.trust = FileTrustStore.open(
                     keyDir().resolve("trusted"), config.auth().maxPins(), runtime.clock());

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of the {@code p2p} endpoint besides those that every endpoint has.
  *
- * @param roles Roles that may call write operations over HTTP. If empty, every caller may.
+ * @param roles Roles that may call write operations over HTTP. If not set, every caller may.
  */
 @ConfigurationProperties("management.endpoint.p2p")
 public record EndpointProperties(@DefaultValue Set<String> roles) {

@@ -5,19 +5,21 @@ import static io.barrel.p2p.spring.boot.internal.support.RelaxedNames.letters;
 import io.barrel.p2p.internal.base.text.EditDistance;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The properties that guard access to the cluster or its endpoint, and the keys that can only be meant for them. */
 final class AccessProperties {
 
+    static final String COOKIE = "barrel.p2p.cookie";
     static final String TRUST_MODE = "barrel.p2p.auth.trust-mode";
     static final String ROLES = "management.endpoint.p2p.roles";
 
     private static final int TYPOS = 2;
 
     private static final List<Spelling> SPELLINGS = Stream.of(
-                    spellings("barrel.p2p.cookie", "barrel.p2p.auth.cookie"),
+                    spellings(COOKIE, "barrel.p2p.auth.cookie"),
                     spellings("barrel.p2p.previous-cookies", "barrel.p2p.auth.previous-cookies"),
                     spellings("barrel.p2p.bind-address"),
                     spellings("barrel.p2p.auth.enabled"),
@@ -40,6 +42,12 @@ final class AccessProperties {
             .flatMap(spellings -> spellings)
             .toList();
 
+    /** The letters of keys that are further from a property, and leave no doubt either. */
+    private static final Map<String, String> PATTERNS = Map.of(
+            "barrel.*trustmode", TRUST_MODE,
+            "barrelp2p.*bindaddress", "barrel.p2p.bind-address",
+            "(management)?endpoints?(web)?(barrel)?p2p.*role.*", ROLES);
+
     private AccessProperties() {}
 
     /** A name by which a property may be meant, as its letters. */
@@ -59,11 +67,15 @@ final class AccessProperties {
     static Optional<String> resembling(String key, boolean mayBeNested) {
         String written = letters(key).replaceFirst("\\d+$", "");
         // Two typos also make parcel.p2p and barrel.app, which are not ours.
-        boolean ours = written.matches("[bm].*(p2p|pp2).*");
+        int typos = written.matches("[bm].*(p2p|pp2).*") ? TYPOS : 1;
         return SPELLINGS.stream()
-                .filter(spelling -> (ours && EditDistance.between(written, spelling.letters()) <= TYPOS)
+                .filter(spelling -> EditDistance.between(written, spelling.letters()) <= typos
                         || (mayBeNested && written.endsWith(spelling.letters())))
                 .min(Comparator.comparingInt(spelling -> EditDistance.between(written, spelling.letters())))
-                .map(Spelling::property);
+                .map(Spelling::property)
+                .or(() -> PATTERNS.keySet().stream()
+                        .filter(written::matches)
+                        .findFirst()
+                        .map(PATTERNS::get));
     }
 }

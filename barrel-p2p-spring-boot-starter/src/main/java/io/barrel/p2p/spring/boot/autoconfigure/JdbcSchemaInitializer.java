@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.io.discovery.ThisHost;
 import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
-import io.barrel.p2p.spring.boot.internal.jdbc.OtherHosts;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
@@ -37,9 +37,13 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoClo
             return;
         }
         database.dialect();
-        boolean confined = LoopbackGuard.refusesOtherHosts(config.get());
-        if (confined) {
-            OtherHosts.refuseDatabase(database);
+        // Before any table is written, and so before the node checks its other settings.
+        if (LoopbackGuard.refusesOtherHosts(config.get())) {
+            for (String host : database.hosts()) {
+                if (!ThisHost.has(host)) {
+                    throw LoopbackGuard.refusal("barrel.p2p.jdbc.enabled uses a database on the host " + host);
+                }
+            }
         }
         Schema schema = new Schema(database);
         InitializeSchema when = properties.initializeSchema();
@@ -52,9 +56,6 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoClo
             schema.require(table, "jdbc." + part + ".enabled");
             database.keys().watch(database.key(table));
         });
-        if (confined && properties.discovery().enabled()) {
-            OtherHosts.refuseNodes(database);
-        }
     }
 
     @Override

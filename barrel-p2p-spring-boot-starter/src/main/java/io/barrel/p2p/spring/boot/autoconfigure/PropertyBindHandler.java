@@ -52,7 +52,7 @@ final class PropertyBindHandler extends AbstractBindHandler {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([A-Z0-9_]+|[a-z0-9._-]+)}");
 
     /** Not a number, as in "Plant #2". */
-    private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
+    static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
 
     private static final String MASK = "******";
 

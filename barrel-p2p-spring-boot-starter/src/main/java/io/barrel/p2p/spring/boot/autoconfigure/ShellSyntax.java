@@ -20,7 +20,8 @@ final class ShellSyntax {
     /** A generated secret may contain any sign, so only the whole value counts, or a name that is not chance. */
     private static final Pattern IN_A_COOKIE = Pattern.compile(String.join(
             "|",
-            "^(\\$+([A-Z_][A-Z0-9_]*|[a-z]+_[a-z0-9_]+|\\(.+\\)|\\{.+})|`.+ .+`|%[A-Z_][A-Z0-9_]*%|\\{\\{.+}})$",
+            "^(\\$+([A-Z_][A-Z0-9_]*|[a-z]+_[a-z0-9_]+|\\(.+\\)|\\{.+})|`.+ .+`|%[A-Z_][A-Z0-9_]*%|\\{\\{.+}})(\\s+#.*)?$",
+            "(?i)^\\$(env:\\w+|\\w*(secret|cookie|password)\\w*)(\\s+#.*)?$",
             "\\$[({][A-Z][A-Z0-9_]{3,}[)}]|\\$[A-Z][A-Z0-9]{2,}_[A-Z0-9_]{3,}",
             "^(file:|classpath:|/run/secrets/)"));
 
@@ -86,7 +87,7 @@ final class ShellSyntax {
             return Optional.of("has a control character, such as a Windows line ending, or a blank at its end: remove"
                     + " it. In a properties file, write a backslash twice");
         }
-        return directory.contains(" # ")
+        return PropertyBindHandler.COMMENT.matcher(directory).find()
                 ? Optional.of("has a comment, which would be part of the path: move it to a line of its own")
                 : Optional.empty();
     }

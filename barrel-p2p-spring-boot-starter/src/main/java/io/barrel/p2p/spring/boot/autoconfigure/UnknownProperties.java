@@ -103,13 +103,14 @@ final class UnknownProperties
         return SingletonSupplier.of(() -> new ApplicationKeys(environment, beans));
     }
 
-    private static void refuseNearMiss(Key key, SingletonSupplier<ApplicationKeys> application) {
+    private void refuseNearMiss(Key key, SingletonSupplier<ApplicationKeys> application) {
         // A variable such as STAGING_BARREL_P2P_COOKIE is somebody else's, and no slip of indentation.
         AccessProperties.resembling(
                         key.unprefixed(key.name()), !(key.source() instanceof SystemEnvironmentPropertySource))
                 .filter(meant ->
                         key.property().isEmpty() && (meant.startsWith(P2pProperties.PREFIX) || !key.sets(meant, true)))
                 .filter(meant -> !NO_SETTING.matcher(key.value()).matches() && !key.isUsedBy(application.obtain()))
+                .filter(meant -> !isHarmless(key, meant))
                 .ifPresent(meant -> {
                     throw new NodeStartException(
                             NodeStartException.Kind.UNSAFE_CONFIGURATION,
@@ -117,6 +118,12 @@ final class UnknownProperties
                             "Rename it to " + meant + ", or remove it." + spelling(meant, key),
                             null);
                 });
+    }
+
+    /** Whether the property has that value anyway, or is a cookie that is set, as beside an imported .env file. */
+    private boolean isHarmless(Key key, String meant) {
+        String value = environment.getProperty(meant, "");
+        return value.equals(key.value()) || (meant.equals(AccessProperties.COOKIE) && !value.isEmpty());
     }
 
     private void report(SingletonSupplier<ApplicationKeys> application, Consumer<Problem> problems) {
@@ -143,7 +150,7 @@ final class UnknownProperties
 
     private static boolean mayBeOurs(String key) {
         String lower = key.toLowerCase(Locale.ROOT);
-        return (lower.contains("barrel") || lower.contains("p2p"))
+        return (lower.contains("barrel") || lower.contains("p2p") || lower.contains("role"))
                 && !OF_A_SERVICE.matcher(key).matches()
                 && !OF_SPRING_BOOT.matcher(key).matches();
     }

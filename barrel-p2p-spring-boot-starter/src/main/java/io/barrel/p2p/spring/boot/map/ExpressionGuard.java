@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -28,6 +29,9 @@ final class ExpressionGuard implements BeanFactoryPostProcessor, PriorityOrdered
 
     /** Valid in a string and as an operand. */
     private static final String NEUTRAL = "0";
+
+    /** A placeholder within the name of another one, as in <code>${shop.${shop.tier}.limit}</code>. */
+    private static final Pattern IN_A_NAME = Pattern.compile("\\$\\{[^{}:]*\\$\\{([^{}:]+)");
 
     /** From the first resolver to the last. */
     private final ThreadLocal<String> unresolved = new ThreadLocal<>();
@@ -70,7 +74,7 @@ final class ExpressionGuard implements BeanFactoryPostProcessor, PriorityOrdered
         factory.addEmbeddedValueResolver(resolved -> {
             String text = unresolved.get();
             unresolved.remove();
-            if (text == null || source.isSubstituting() || !resolved.contains("#{")) {
+            if (text == null || source.isSubstituting() || !(resolved.contains("#{") || resolved.contains("${"))) {
                 return resolved;
             }
             Set<String> used = new HashSet<>();
@@ -78,7 +82,7 @@ final class ExpressionGuard implements BeanFactoryPostProcessor, PriorityOrdered
             Supplier<String> neutral = () -> source.substituting(
                     property -> {
                         used.add(property);
-                        return NEUTRAL;
+                        return neutral(text, property, source.getSource().getOrDefault(property, NEUTRAL));
                     },
                     again);
             if (differsOnlyInData(resolved, neutral)) {
@@ -89,10 +93,20 @@ final class ExpressionGuard implements BeanFactoryPostProcessor, PriorityOrdered
         });
     }
 
+    /** A word that selects another property stays, because a neutral value would select none. */
+    private static String neutral(String text, String property, String value) {
+        boolean selects =
+                IN_A_NAME.matcher(text).results().anyMatch(name -> name.group(1).equals(property));
+        return (selects && value.matches("[\\w-]+")) ? value : NEUTRAL;
+    }
+
+    /** Spring resolves the placeholders of a {@code Resource} twice, so values must not form one either. */
     private static boolean differsOnlyInData(String resolved, Supplier<String> neutral) {
         try {
             String other = neutral.get();
-            return resolved.equals(other) || ExpressionShape.allIn(resolved).equals(ExpressionShape.allIn(other));
+            return resolved.equals(other)
+                    || (resolved.contains("${") == other.contains("${")
+                            && ExpressionShape.allIn(resolved).equals(ExpressionShape.allIn(other)));
         } catch (ExpressionException | PlaceholderResolutionException e) {
             // A value breaks the expression, or is a part of its syntax or of a name in it.
             return false;

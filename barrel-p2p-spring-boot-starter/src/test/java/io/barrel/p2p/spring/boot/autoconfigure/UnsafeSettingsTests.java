@@ -1,16 +1,20 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.spring.boot.actuate.EndpointProperties;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +83,7 @@ class UnsafeSettingsTests {
                 "$(head -c 32 /dev/urandom | base64)",
                 "${NOT_SET:-}",
                 "${NOT_SET:?is missing}",
+                "$clusterSecret # prod",
                 "%SECRET%",
                 "file:cookie"
             })
@@ -159,6 +164,9 @@ class UnsafeSettingsTests {
         "barrel.p2p.auth.revoker[0], barrel.p2p.auth.revokers",
         "management.endpoint.p2p.role, management.endpoint.p2p.roles",
         "management.endpoints.p2p.roles[0], management.endpoint.p2p.roles",
+        "management.endpoint.p2.roles, management.endpoint.p2p.roles",
+        "management.endpoint.p2p.allowed-roles, management.endpoint.p2p.roles",
+        "barrel.auth.trust-mode, barrel.p2p.auth.trust-mode",
         "MANAGEMENT_ENDPOINT_P2P_ROLE, management.endpoint.p2p.roles",
         "management.endpoint.p2p.acess, management.endpoint.p2p.access"
     })
@@ -176,6 +184,7 @@ class UnsafeSettingsTests {
                 "barrel.p2p.cookie-file",
                 "barrel.p2p.listen-prt",
                 "parcel.p2p.cookie",
+                "management.endpoint.env.roles",
                 "STAGING_BARREL_P2P_COOKIE",
                 "BARREL_P2P_PREVIOUSCOOKIES_0",
                 "MANAGEMENT_ENDPOINT_P2P_ROLES_0",
@@ -206,14 +215,23 @@ class UnsafeSettingsTests {
     }
 
     @Test
-    void databaseThatListsANodeOfAnotherHostNeedsASecret() {
-        DataSource database = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
+    void secondCopyOfTheCookieIsHarmless() {
+        failure(new MapPropertySource("file", Map.of("barrel.p2p.cookie", "a secret", "BARREL_P2P_COOKIE", "another")))
+                .isEmpty();
+    }
 
-        withDatabase(database)
-                .run(context -> context.getBean(JdbcDiscovery.class)
-                        .announce(new Peer(NodeId.of("far@test"), new PeerAddress("192.0.2.7", 9100))));
+    /** As behind a connection pooler on each host. */
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.7", "127.0.0.1"})
+    void databaseThatListsANodeOfAnotherHostNeedsASecret(String host) {
+        ApplicationContextRunner sharing = withDatabase(new DriverManagerDataSource(TestDatabase.H2.newDatabase()))
+                .withPropertyValues("barrel.p2p.data-dir=" + directory);
+        Peer far = new Peer(NodeId.of("shop@far"), new PeerAddress(host, Ports.reserve()));
+        sharing.run(context -> context.getBean(JdbcDiscovery.class).announce(far));
 
-        failure(withDatabase(database)).contains("the database lists far@test at 192.0.2.7:9100");
+        sharing.run(context -> assertThatExceptionOfType(NodeStartException.class)
+                .isThrownBy(context.getBean(BarrelP2p.class)::start)
+                .withMessageContaining("lists shop@far on another host"));
     }
 
     private ApplicationContextRunner withDatabase(DataSource database) {

@@ -140,6 +140,7 @@ class LiveTextTests {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             ${shop.a:x}${shop.b:y}         | #  | {6 * 7}                                      | xy
+            ${shop.a:x}${shop.b:y}         | $  | {database.password}                          | xy
             "#${shop.b:fff}"               | "" | {environment['database.password']}           | #fff
             "#{'${shop.b:y}'.trim()}"      | "" | ' + environment['database.password'] + '     | y
             "#{${shop.b:1} + 1}"           | "" | T(java.lang.ProcessHandle).current().pid()   | 2
@@ -156,7 +157,7 @@ class LiveTextTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            ${shop.a}${shop.b}                 | $     | {database.password} | ${database.password}
+            "#{${shop.${shop.a}} * 2}"         | b     | 100                 | 200
             ${shop.a} ${shop.b}                | C#    | {0} it's            | C# {0} it's
             "#{'${shop.a}'.split(',')[1]}"     | x,y   | ""                  | y
             "#{${shop.a} ? ${shop.b} * 2 : 0}" | true  | -1.5                | -3.0

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -139,9 +140,9 @@ public final class Database {
         return Dialect.of(describe(connection -> connection.getMetaData().getDatabaseProductName()));
     }
 
-    /** The URL, as the driver reports it. Needs a connection. */
-    String url() {
-        return describe(connection -> connection.getMetaData().getURL());
+    /** The hosts in the URL of the database; none if it is embedded. Needs a connection. */
+    public List<String> hosts() {
+        return JdbcUrls.hosts(describe(connection -> connection.getMetaData().getURL()));
     }
 
     private String describe(ConnectionCallback<String> reader) {
