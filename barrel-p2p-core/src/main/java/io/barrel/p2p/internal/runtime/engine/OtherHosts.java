@@ -65,13 +65,16 @@ final class OtherHosts {
                         + " on another host (wait three minutes if that node is gone)");
     }
 
-    /** A loopback address does not tell its host, but a generated name does, unless the node is listening here. */
+    /**
+     * A loopback address does not tell its host, but the name does, if the node has this node's port or the name is
+     * generated. Instances on one host may be given any names, and leave their rows when they are killed.
+     */
     private boolean isOfAnotherHost(NodeRegistry.Row row) {
         if (!ThisHost.isLoopback(row.address().host())) {
             return !ThisHost.has(row.address().host());
         }
-        return config.nodeName() == null
-                && !row.node().host().equals(self.node().host())
-                && (row.address().equals(self.address()) || !ThisHost.listensAt(row.address()));
+        return !row.node().host().equals(self.node().host())
+                && (row.address().equals(self.address())
+                        || (config.nodeName() == null && !ThisHost.listensAt(row.address())));
     }
 }
