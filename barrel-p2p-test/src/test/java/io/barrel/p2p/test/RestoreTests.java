@@ -18,6 +18,8 @@ import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.test.internal.memory.MemoryHost;
 import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.NodeId;
@@ -117,6 +119,7 @@ class RestoreTests {
         BarrelP2pConfig config = BarrelP2pConfig.builder()
                 .nodeName(NodeId.of(name + "@test"))
                 .dataDir(base.resolve(name))
+                .auth(AuthConfig.builder().cookie(Cookie.of(TestCluster.COOKIE)).build())
                 .bindAddress(address.host())
                 .advertiseHost(address.host())
                 .listenPort(address.port())
