@@ -47,7 +47,7 @@ final class JoinScripts {
     /** A further node, because neither is asked about a link that exists. */
     private static BarrelP2p visitor(Trial trial, String which) {
         String name = trial.name + "-" + which;
-        BarrelP2p visitor = BarrelP2p.create(PatientNodes.builder()
+        BarrelP2p visitor = BarrelP2p.create(PatientNodes.configure(PatientNodes.builder(), Pair.COOKIE)
                 .nodeName(NodeId.of(name + "@127.0.0.1"))
                 .dataDir(trial.pair.directory.resolve(name))
                 .build());

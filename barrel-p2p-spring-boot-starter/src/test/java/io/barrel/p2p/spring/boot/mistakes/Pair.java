@@ -24,6 +24,9 @@ import org.springframework.boot.WebApplicationType;
 /** Two applications in one cluster. The host has the code that makes mistakes, and the peer has it called. */
 final class Pair implements AutoCloseable {
 
+    /** The discovery backend of the application needs one. */
+    static final String COOKIE = "a secret of these tests";
+
     final Path directory;
     final NodeApplication host;
     final NodeApplication peer;
@@ -53,7 +56,7 @@ final class Pair implements AutoCloseable {
                 sources,
                 directory.resolve(name),
                 "barrel.p2p.node-name=" + name + "@127.0.0.1",
-                "barrel.p2p.cookie=a secret of these tests",
+                "barrel.p2p.cookie=" + COOKIE,
                 "barrel.p2p.membership.base-backoff=20ms",
                 "barrel.p2p.claim.arrival-timeout=1s",
                 "barrel.p2p.claim.stop-timeout=2s",
