@@ -9,14 +9,24 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import io.barrel.p2p.internal.client.schedule.HeldReminder;
+import io.barrel.p2p.internal.client.schedule.PreparedReminders;
+import io.barrel.p2p.internal.client.schedule.PreparedReminders.Change;
+import io.barrel.p2p.internal.client.schedule.PreparedReminders.Prepared;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
+import io.barrel.p2p.internal.state.reminder.ReminderHold;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.Reminders;
 import io.barrel.testsupport.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -171,6 +181,41 @@ class MixedClusterTests {
                 .forEach(scheduled -> assertThat(scheduled).succeedsWithin(LONG_AWAIT_TIMEOUT));
 
         await().atMost(LONG_AWAIT_TIMEOUT).untilAsserted(() -> assertThat(done).hasSize(40));
+    }
+
+    @Test
+    void oldNodeKeepsAHeldReminderBackAndObeysItsReleaseAndItsUndo() {
+        Set<String> fired = ConcurrentHashMap.newKeySet();
+        startOld("old").handle("orders", fired::add);
+        Reminders reminders = startNew("new").node.reminders();
+        PreparedReminders transaction = ((RemindersClient) reminders).prepared();
+        awaitReady();
+        Reminder now = Reminder.in(Duration.ZERO);
+        Map<String, Runnable> ends = new HashMap<>();
+        for (String name : List.of("committed", "rolled back", "in doubt")) {
+            Change change = new Change("orders", name, now);
+            Prepared prepared = transaction.prepare(change, null);
+            HeldReminder held = transaction.hold(change, prepared);
+            assertThat(held.stored()).succeedsWithin(LONG_AWAIT_TIMEOUT).isEqualTo(true);
+            held.close();
+            ends.put(
+                    name,
+                    name.equals("committed")
+                            ? () -> transaction.apply(change, prepared).join()
+                            : () -> held.undo().join());
+        }
+        reminders.schedule("orders", "later", Reminder.in(Duration.ofSeconds(1)));
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> fired.contains("later"));
+        assertThat(fired).containsExactly("later");
+
+        Objects.requireNonNull(ends.get("rolled back")).run();
+        Objects.requireNonNull(ends.get("committed")).run();
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> fired.contains("committed"));
+        assertThat(fired).hasSize(2);
+        clock.skip(Duration.ofMillis(ReminderHold.MILLIS));
+
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> fired.contains("in doubt"));
+        assertThat(fired).doesNotContain("rolled back");
     }
 
     @Test

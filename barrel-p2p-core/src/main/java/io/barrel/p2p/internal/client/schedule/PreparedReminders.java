@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.internal.state.reminder.ApplyCommand;
 import io.barrel.p2p.internal.state.reminder.CheckCommand;
+import io.barrel.p2p.internal.state.reminder.ReminderHold;
 import io.barrel.p2p.internal.state.reminder.ReminderNames;
 import io.barrel.p2p.internal.state.reminder.ReminderScheduler;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
@@ -19,13 +20,16 @@ import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.Redefinition;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.RemindersFullException;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,12 +41,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes reminders in two steps, for an outbox: one node prepares the entry, and any node applies it. Applying is
+ * Changes reminders in two steps, for a transaction: one node prepares the entry, and any node applies it. Applying is
  * idempotent, because the entry has its version and its times already. Any thread but the loop.
  */
 public final class PreparedReminders {
 
     private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Longer than it takes to find that a database is down, or that no neighbour stores a copy. */
+    private static final Duration STORE_TIMEOUT = Duration.ofSeconds(20);
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final NotRunning notRunning;
@@ -62,6 +69,11 @@ public final class PreparedReminders {
         /** The change as exceptions and problems name it. They omit the name, which not every reader may see. */
         public String what() {
             return (reminder == null ? "cancel" : "schedule") + " a reminder of the topic " + topic;
+        }
+
+        /** Whether it is complete only when it is on a second node. */
+        public boolean needsCopy() {
+            return reminder != null && reminder.isOnTwoNodes();
         }
 
         /** The change as the log names it. */
@@ -123,7 +135,10 @@ public final class PreparedReminders {
     }
 
     private void check(ClaimPort node, Change change, JobState state) {
-        CommandResult answer = await(node.submit(new CheckCommand(change.topic(), change.name(), state)), LOOP_TIMEOUT);
+        requireDone(change, await(node.submit(new CheckCommand(change.topic(), change.name(), state)), LOOP_TIMEOUT));
+    }
+
+    static void requireDone(Change change, CommandResult answer) {
         if (answer.outcome() != CommandResult.Outcome.DONE) {
             String message = "Cannot " + change.what() + ": " + answer.detail();
             throw answer.outcome() == CommandResult.Outcome.FULL
@@ -142,7 +157,8 @@ public final class PreparedReminders {
     public Prepared prepare(Change change, @Nullable Prepared earlier) {
         ClaimPort node = node(change);
         awaitTurn(change);
-        if (pending.get(change.topic(), change.name()) != null || node.clockStatus() == NodeClock.Status.WRONG) {
+        boolean isPending = pending.get(change.topic(), change.name()) != null && node.canWait();
+        if (isPending || node.clockStatus() == NodeClock.Status.WRONG) {
             // A pending write gets its timestamp on the loop, and this change needs a later timestamp. A wrong clock
             // fails here.
             check(node, change, JobState.CANCELLED);
@@ -178,6 +194,26 @@ public final class PreparedReminders {
             return Cancelled.NOT_FOUND;
         }
         return known.isRunning() ? Cancelled.RUNNING : Cancelled.WAITING;
+    }
+
+    /** A prepared reminder; empty for a cancellation. */
+    public Optional<ReminderStatus> status(Change change, Prepared prepared) {
+        return running.get()
+                .filter(node -> change.reminder() != null)
+                .map(node -> new ReminderStatus(change.topic(), change.name(), prepared.state(), node.wallMillis()));
+    }
+
+    /**
+     * Begins to store a prepared reminder so that it does not fire yet, if its name has no pending one.
+     *
+     * @throws IllegalStateException if the node does not run
+     */
+    public HeldReminder hold(Change change, Prepared prepared) {
+        long following = Optional.ofNullable(change.reminder())
+                .flatMap(Reminder::recurrence)
+                .map(recurrence -> TickPlan.next(recurrence, prepared.state().due()))
+                .orElse(0L);
+        return new HeldReminder(node(change), change, new ReminderHold(prepared.entry(), following));
     }
 
     /** Applies what this node has prepared; this thread reads it at once. Fails as {@link #apply(ReplicaEntry)}. */
@@ -221,8 +257,7 @@ public final class PreparedReminders {
 
     /** Completes when an applied change is on a second node, if it asks for that; otherwise at once. */
     public CompletionStage<Void> whenCopied(Change change) {
-        Reminder reminder = change.reminder();
-        return reminder != null && reminder.isOnTwoNodes()
+        return change.needsCopy()
                 ? copies.apply(change.topic(), change.name())
                 : CompletableFuture.completedFuture(null);
     }
@@ -264,6 +299,24 @@ public final class PreparedReminders {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while waiting for this node", e);
+        }
+    }
+
+    /**
+     * As {@link #await}, for the writes that a commit waits for. An earlier interrupt does not end the wait, and a
+     * thread that cannot advance virtual time does not wait.
+     */
+    public void awaitAll(List<CompletableFuture<?>> writes) {
+        if (writes.isEmpty() || running.get().filter(node -> !node.canWait()).isPresent()) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted();
+        try {
+            await(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)), STORE_TIMEOUT);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

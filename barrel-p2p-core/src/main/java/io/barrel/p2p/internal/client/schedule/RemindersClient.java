@@ -157,7 +157,7 @@ public final class RemindersClient implements Reminders, Capability {
         running.get().ifPresent(node -> reminder.state(node.wallMillis()));
     }
 
-    /** Changes in two steps, for an outbox. */
+    /** Changes in two steps, for a transaction. */
     public PreparedReminders prepared() {
         return new PreparedReminders(running, notRunning, pending, deferred, this::copy, failures);
     }

@@ -37,6 +37,11 @@ public interface Loop extends Executor {
         return future instanceof NodeFuture ? future : new NodeFuture<T>().follow(future);
     }
 
+    /** Whether this thread may wait for the loop. Under virtual time, only the one that advances it may. */
+    default boolean canWait() {
+        return true;
+    }
+
     /**
      * Reports a fatal internal error, after which the node must stop; see {@link TransportConfig#failed}. Any thread.
      * A simulated loop does nothing: only the test stops its nodes.

@@ -58,4 +58,9 @@ public interface StateGateway {
     default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
         return future;
     }
+
+    /** Whether this thread may wait for the node. Under virtual time, only the one that advances it may. */
+    default boolean canWait() {
+        return true;
+    }
 }

@@ -510,6 +510,11 @@ public final class NodeEngine
         return context.loop.awaitable(future);
     }
 
+    @Override
+    public boolean canWait() {
+        return context.loop.canWait();
+    }
+
     /** The current broadcast tree. */
     @Override
     public GossipStatus gossip() {

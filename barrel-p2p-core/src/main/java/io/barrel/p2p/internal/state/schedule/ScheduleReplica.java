@@ -37,6 +37,7 @@ import io.barrel.p2p.internal.state.job.ScheduleView;
 import io.barrel.p2p.internal.state.reminder.ApplyCommand;
 import io.barrel.p2p.internal.state.reminder.CheckCommand;
 import io.barrel.p2p.internal.state.reminder.ReminderCommand;
+import io.barrel.p2p.internal.state.reminder.ReminderHold;
 import io.barrel.p2p.internal.state.reminder.ReminderImport;
 import io.barrel.p2p.internal.state.reminder.ReminderNames;
 import io.barrel.p2p.internal.state.reminder.ReminderScheduler;
@@ -271,6 +272,9 @@ public final class ScheduleReplica implements DurableState {
         }
         if (command instanceof ApplyCommand prepared) {
             return prepared.apply(replica, ports.clock(), this::put);
+        }
+        if (command instanceof ReminderHold.Command hold) {
+            return hold.apply(replica, reminders, ports.wallMillis().getAsLong(), this::put);
         }
         if (command instanceof SnapshotCommand snapshot) {
             return snapshot.apply(replica);

@@ -134,6 +134,17 @@ public record JobState(
                 definition, previous, occurrence, null, newNotBefore, totalMissed, last, failure, control, next);
     }
 
+    /**
+     * A new reminder that does not fire before a time. It waits as for a retry, which nodes of every release obey.
+     *
+     * @param following the tick after its first; 0 if there is none
+     */
+    public JobState heldBack(long now, long until, long following) {
+        return due() >= until || isTooLate(due(), now)
+                ? this
+                : with(previous, OccurrenceState.of(due(), following, 0)).retried(until, AttemptState.NONE);
+    }
+
     /** An operator wants the run interrupted. */
     JobState interrupted() {
         return new JobState(

@@ -70,7 +70,7 @@ public record JdbcProperties(
     /**
      * Reminders in the caller's transaction.
      *
-     * @param enabled Whether scheduleAfterCommit and cancelAfterCommit use the transactional outbox p2p_outbox.
+     * @param enabled Whether the reminders of a transaction use the transactional outbox p2p_outbox.
      */
     public record Outbox(@DefaultValue("true") boolean enabled) {}
 

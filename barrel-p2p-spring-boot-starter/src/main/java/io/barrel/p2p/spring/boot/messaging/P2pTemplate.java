@@ -85,8 +85,8 @@ public final class P2pTemplate {
 
     /**
      * As {@link #publish}, after the commit of the calling thread's transaction, so that listeners can read what it
-     * wrote; at once if there is no transaction. Reactive transactions are not bound to a thread and are not detected.
-     * The payload is serialized before this method returns.
+     * wrote; at once if there is no transaction, or it has ended. Reactive transactions are not bound to a thread and
+     * are not detected. The payload is serialized before this method returns.
      *
      * @return as {@link #publish}; fails with {@link java.util.concurrent.CancellationException} on a rollback, and
      *     nothing is sent. A failure after the commit is logged, too. If cancelled before the commit, nothing is sent

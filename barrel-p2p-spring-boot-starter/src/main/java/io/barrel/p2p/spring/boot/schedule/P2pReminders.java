@@ -1,6 +1,5 @@
 package io.barrel.p2p.spring.boot.schedule;
 
-import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.internal.state.reminder.ReminderNames;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
@@ -11,7 +10,7 @@ import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.method.PayloadCheck;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;
-import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
+import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
 import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
@@ -19,49 +18,53 @@ import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Schedules reminders whose payloads are objects; {@link ReminderListener} methods receive them. The objects are
  * serialized like the payloads of {@link io.barrel.p2p.spring.boot.messaging.P2pTemplate}: text and bytes unchanged,
  * others as JSON with the application's {@code JsonMapper}. Thread-safe.
+ *
+ * <p>In a transaction of the calling thread, a change takes effect only if that commits, and not if it is rolled back
+ * to an earlier savepoint. The changes keep their order, and the delay of {@link Reminder#in} counts from the commit.
+ * After the transaction has ended, as in a {@code @TransactionalEventListener}, a change takes effect at once. So it
+ * does in a reactive transaction, which is not bound to a thread.
+ *
+ * <p>With {@code barrel.p2p.jdbc.enabled}, each change is a row of the outbox in the transaction, so a crash loses
+ * none. Otherwise the commit waits until the changes are stored, for up to 20 s. If the process dies during that
+ * commit, a new reminder fires whether or not the transaction has committed, and a replacement or cancellation is lost.
+ *
+ * <p>In a transaction, a change that cannot be accepted throws, and so may the commit:
+ * {@link io.barrel.p2p.schedule.RemindersFullException} if the cluster has no capacity, {@link IllegalStateException}
+ * if the node is not running, and Spring's {@code DataAccessException} or a {@link io.barrel.p2p.store.StoreException}
+ * if it cannot be written. A failure after the commit is logged, and reported as the problem {@code calls_failing}.
  */
 public final class P2pReminders {
 
-    private static final Logger logger = LoggerFactory.getLogger(P2pReminders.class);
     private final Transactions transactions = new Transactions(LoggerFactory.getLogger(P2pReminders.class));
 
     private final Reminders reminders;
     private final TypedPayloads payloads;
-    private final Optional<ReminderOutbox> outbox;
     private final Function<String, Optional<ConvertedPayload>> listeners;
     private final @Nullable PayloadCheck check;
-
-    /** The methods whose call in a transaction was logged. */
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     P2pReminders(
             Reminders reminders,
             PayloadWriter writer,
             PayloadConverter converter,
-            @Nullable ReminderOutbox outbox,
             Function<String, Optional<ConvertedPayload>> listeners) {
         this.reminders = reminders;
         this.payloads = new TypedPayloads(writer, converter, "the reminder");
-        this.outbox = Optional.ofNullable(outbox);
         this.listeners = listeners;
         this.check = writer instanceof JacksonPayloadConverter json ? json.check() : null;
     }
 
     /**
-     * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a
-     * transaction logs a warning: see {@link #scheduleAfterCommit}.
+     * As {@link Reminders#schedule}. In a transaction, the stage completes at once, and the transaction sees the
+     * reminder in {@link #find}, {@link #list} and {@link #fireNow}.
      *
      * @param payload what the listener receives; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
      * @throws IllegalArgumentException if it cannot be serialized, is too large, has state but is written as
@@ -69,40 +72,24 @@ public final class P2pReminders {
      *     loses only some fields is scheduled, and reported as the problem {@code payload_not_serializable}
      */
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object payload) {
-        CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(topic, reminder, payload));
-        warnInTransaction("schedule", topic);
-        return result;
+        return reminders.schedule(topic, name, withPayload(topic, reminder, payload));
     }
 
     /**
-     * As {@link #schedule}, after the commit of the calling thread's transaction, so that the listener can read what it
-     * wrote; at once if there is no transaction. Reactive transactions are not bound to a thread and are not detected.
-     * The payload is serialized before this method returns; the delay of {@link Reminder#in} counts from the commit.
-     * The calls of one transaction take effect in their order.
+     * As {@link #schedule}, with a stage that completes only after the commit. Do not wait for it in the transaction.
      *
-     * <p>With {@code barrel.p2p.jdbc.enabled}, this writes a row to the outbox in the transaction, so a committed
-     * reminder fires even if the process dies in the next instant. Without it, that reminder is lost. It is also lost,
-     * with a warning, in a transaction that is read-only or not one of the application's {@code DataSource}.
-     *
-     * @return as {@link #schedule}, but with a row in the outbox it does not wait for the disk; fails with
-     *     {@link java.util.concurrent.CancellationException} if the transaction is rolled back, also to an earlier
-     *     savepoint, and nothing is scheduled. A failure after the commit is logged, too. If it is cancelled before the
-     *     commit, nothing is scheduled. Do not wait for it within the transaction
-     * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid, or {@link #schedule}
-     *     would refuse the payload
-     * @throws io.barrel.p2p.schedule.RemindersFullException with the outbox, if the cluster has no capacity for it
-     * @throws IllegalStateException with the outbox, if the node is not running. A row that cannot be written throws
-     *     Spring's {@code DataAccessException}. The commit may fail for the same two reasons
+     * @return as {@link Reminders#schedule}, but with a row in the outbox it does not wait for the disk; fails with
+     *     {@link java.util.concurrent.CancellationException} on a rollback. If it is cancelled before the commit,
+     *     nothing is scheduled
+     * @throws IllegalArgumentException if {@link #schedule} would
      */
     public CompletionStage<Void> scheduleAfterCommit(String topic, String name, Reminder reminder, Object payload) {
         ReminderNames.check(topic, name);
         Reminder complete = withPayload(topic, reminder, payload);
-        if (reminders instanceof RemindersClient client) {
-            client.check(complete);
-        }
-        return outbox.flatMap(table -> table.schedule(topic, name, complete))
-                .orElseGet(() -> transactions.afterCommit(
-                        what("schedule", topic, name), () -> reminders.schedule(topic, name, complete)));
+        return reminders instanceof TransactionalReminders own
+                ? own.schedule(topic, name, complete, true)
+                : transactions.afterCommit(
+                        what("schedule", topic, name), () -> reminders.schedule(topic, name, complete));
     }
 
     private Reminder withPayload(String topic, Reminder reminder, @Nullable Object payload) {
@@ -125,44 +112,27 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link Reminders#cancel}. It takes effect at once and stays after a rollback, so the first call in a
-     * transaction logs a warning: see {@link #cancelAfterCommit}.
+     * As {@link Reminders#cancel}. In a transaction, the stage completes at once with what this node knows, and the
+     * reminder may still fire until the commit.
      */
     public CompletionStage<Cancelled> cancel(String topic, String name) {
-        CompletionStage<Cancelled> result = reminders.cancel(topic, name);
-        warnInTransaction("cancel", topic);
-        return result;
+        return reminders.cancel(topic, name);
     }
 
     /**
-     * As {@link #cancel}, after the commit of the calling thread's transaction: see {@link #scheduleAfterCommit}. Until
-     * then the reminder may still fire.
+     * As {@link #cancel}, with a stage that completes only after the commit: see {@link #scheduleAfterCommit}.
      *
      * @throws IllegalArgumentException if the topic or the name is not valid
-     * @throws IllegalStateException with the outbox, if the node is not running
      */
     public CompletionStage<Cancelled> cancelAfterCommit(String topic, String name) {
         ReminderNames.check(topic, name);
-        return outbox.flatMap(table -> table.cancel(topic, name))
-                .orElseGet(() ->
-                        transactions.afterCommit(what("cancel", topic, name), () -> reminders.cancel(topic, name)));
+        return reminders instanceof TransactionalReminders own
+                ? own.cancel(topic, name, true)
+                : transactions.afterCommit(what("cancel", topic, name), () -> reminders.cancel(topic, name));
     }
 
     private static String what(String verb, String topic, String name) {
         return verb + " the reminder " + name + " of the topic " + topic;
-    }
-
-    private void warnInTransaction(String method, String topic) {
-        if (Transactions.isActive() && warned.add(method)) {
-            logger.atWarn()
-                    .addKeyValue("topic", topic)
-                    .log(
-                            "P2pReminders.{} was called in a transaction, for the topic {}: it takes effect before the commit and"
-                                    + " stays after a rollback. Use {}AfterCommit. This is logged once",
-                            method,
-                            topic,
-                            method);
-        }
     }
 
     /** As {@link Reminders#fireNow}. */

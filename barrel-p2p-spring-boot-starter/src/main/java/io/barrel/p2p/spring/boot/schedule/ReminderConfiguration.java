@@ -1,15 +1,20 @@
 package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
+import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
+import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
@@ -23,10 +28,18 @@ public final class ReminderConfiguration {
 
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
-    Reminders p2pReminders(BarrelP2p node) {
+    Reminders p2pReminders(BarrelP2p node, ObjectProvider<ReminderOutbox> outbox) {
         Reminders reminders = node.reminders();
         reminders.recurrences(CronRecurrence.KIND, CronRecurrence::parse);
-        return reminders;
+        return reminders instanceof RemindersClient client
+                ? new TransactionalReminders(client, outbox.getIfAvailable())
+                : reminders;
+    }
+
+    @Bean
+    @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
+    static BeanPostProcessor p2pTransactionPostProcessor() {
+        return ThreadTransaction.postProcessor();
     }
 
     @Bean
@@ -37,9 +50,8 @@ public final class ReminderConfiguration {
             Reminders reminders,
             PayloadWriter writer,
             PayloadConverter converter,
-            ObjectProvider<ReminderOutbox> outbox,
             ReminderListenerRegistrar listeners) {
-        return new P2pReminders(reminders, writer, converter, outbox.getIfAvailable(), listeners::payloadOf);
+        return new P2pReminders(reminders, writer, converter, listeners::payloadOf);
     }
 
     @Bean

@@ -14,6 +14,9 @@ import org.springframework.core.annotation.AliasFor;
  * Marks a method of a bean that handles the reminders of a topic. Each reminder fires on one of the nodes that have the
  * bean. An application has one such method for each topic.
  *
+ * <p>Without the outbox, a reminder can fire although its transaction has not committed, if the scheduling process
+ * died during the commit. So the method should check that its work is needed.
+ *
  * <p>The method must return {@code void}. Its parameters are any of {@link io.barrel.p2p.schedule.Occurrence},
  * {@code byte[]}, {@link java.nio.ByteBuffer}, {@link String} (the payload as UTF-8), and at most one of another type,
  * to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's

@@ -22,7 +22,7 @@ class Checkout {
     @Transactional
     public void place(String order, Duration timeToPay) {
         jdbc.update("insert into orders (id, state) values (?, 'unpaid')", order);
-        reminders.scheduleAfterCommit("unpaid", order, Reminder.in(timeToPay), order);
+        reminders.schedule("unpaid", order, Reminder.in(timeToPay), order);
     }
 
     @ReminderListener("unpaid")

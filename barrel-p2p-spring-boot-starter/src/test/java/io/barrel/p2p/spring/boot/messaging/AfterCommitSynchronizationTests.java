@@ -9,6 +9,7 @@ import static org.mockito.BDDMockito.given;
 
 import io.barrel.p2p.gossip.GossipException;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,19 +140,19 @@ class AfterCommitSynchronizationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("ways")
-    void methodThatJoinsAFinishedTransactionIsToldToBeginItsOwn(
-            String name, BiFunction<P2pTemplate, Object, CompletionStage<Void>> way, CapturedOutput output) {
-        transaction.executeWithoutResult(outer -> afterCompletion(() -> {
-            assertThat(way.apply(template, "direct")).isCompleted();
-            with(TransactionDefinition.PROPAGATION_REQUIRES_NEW).execute(inner -> way.apply(template, "own"));
-        }));
-        assertThat(output).doesNotContain("WARN");
+    void methodThatJoinsAFinishedTransactionSendsAtOnceAndInOrder(
+            String name, BiFunction<P2pTemplate, Object, CompletionStage<Void>> way) {
+        ThreadTransaction.postProcessor().postProcessBeforeInitialization(ledger, "ledger");
 
-        transaction.executeWithoutResult(
-                outer -> afterCompletion(() -> transaction.execute(inner -> way.apply(template, "joined"))));
+        transaction.executeWithoutResult(outer -> {
+            afterCompletion(() -> transaction.executeWithoutResult(inner -> {
+                way.apply(template, "joined");
+                sent.add("returned");
+            }));
+            way.apply(template, "first");
+        });
 
-        assertThat(sent).containsExactly("direct=0", "own=0");
-        assertThat(output).contains("WARN", "to prices", "REQUIRES_NEW");
+        assertThat(sent).containsExactly("first=0", "joined=0", "returned");
     }
 
     /** This is when Spring calls a {@code @TransactionalEventListener}. */

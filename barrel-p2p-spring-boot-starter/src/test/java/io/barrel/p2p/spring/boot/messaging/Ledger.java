@@ -62,7 +62,7 @@ public final class Ledger extends AbstractPlatformTransactionManager {
     }
 
     /** Every commit fails from now on, and nobody knows what became of it. */
-    void fail() {
+    public void fail() {
         failing = true;
     }
 

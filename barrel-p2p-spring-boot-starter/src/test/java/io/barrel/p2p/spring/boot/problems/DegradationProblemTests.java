@@ -3,10 +3,10 @@ package io.barrel.p2p.spring.boot.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
-import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.cache.P2pCaches;
-import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
+import io.barrel.p2p.spring.boot.messaging.Ledger;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -84,22 +84,18 @@ class DegradationProblemTests extends ProblemRows {
     }
 
     @Row(ProblemCode.GUARANTEE_WEAKENED)
-    void readOnlyTransactionBypassesTheOutbox() {
+    void transactionOfAnotherResourceBypassesTheOutbox() {
         Instance a = cluster.add("a").database(cluster.newDatabase()).start();
         absentOn(a);
         scheduleInTransaction(a, true);
-        assertThat(begins("warning", "outbox")).contains("read-only");
-        endsAfter("read-write transaction", () -> scheduleInTransaction(a.start(), false));
+        assertThat(begins("warning", "outbox")).contains("not a local transaction");
+        endsAfter("transaction of the database", () -> scheduleInTransaction(a.start(), false));
     }
 
-    private static void scheduleInTransaction(Instance instance, boolean readOnly) {
-        TransactionTemplate transaction =
-                new TransactionTemplate(new DataSourceTransactionManager(instance.bean(DataSource.class)));
-        transaction.setReadOnly(readOnly);
-        transaction.executeWithoutResult(status -> assertThat(instance.bean(ReminderOutbox.class)
-                        .schedule("letters", "alice", Reminder.in(Duration.ofDays(1)))
-                        .isEmpty())
-                .isEqualTo(readOnly));
+    private static void scheduleInTransaction(Instance instance, boolean foreign) {
+        new TransactionTemplate(
+                        foreign ? new Ledger() : new DataSourceTransactionManager(instance.bean(DataSource.class)))
+                .executeWithoutResult(status -> instance.bean(Reminders.class).cancel("letters", "alice"));
     }
 
     private void put(Instance instance) {

@@ -35,7 +35,6 @@ class P2pRemindersTests {
             (payload, type) -> {
                 throw new IOException("no number");
             },
-            null,
             topic -> Optional.empty());
 
     @Test
@@ -71,7 +70,6 @@ class P2pRemindersTests {
                 reminders,
                 mock(PayloadWriter.class),
                 mock(PayloadConverter.class),
-                null,
                 (Function<String, Optional<?>>) topic -> Optional.empty());
         Reminder tomorrow = Reminder.in(Duration.ofDays(1));
 

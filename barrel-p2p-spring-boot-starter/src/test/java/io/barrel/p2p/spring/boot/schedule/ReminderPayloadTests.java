@@ -73,7 +73,7 @@ class ReminderPayloadTests {
 
     private void schedule(Object payload, PayloadConverter ofListener) {
         ConvertedPayload listener = new ConvertedPayload(ofListener, Order.class, false);
-        new P2pReminders(mock(), json, json, null, topic -> Optional.of(listener))
+        new P2pReminders(mock(), json, json, topic -> Optional.of(listener))
                 .schedule("orders", "first", Reminder.in(Duration.ofDays(1)), payload);
     }
 }

@@ -10,6 +10,7 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.spy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
@@ -21,6 +22,8 @@ import io.barrel.p2p.spring.boot.internal.jdbc.OutboxTable.Row;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.outbox.OutboxRelay;
 import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
+import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
+import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import io.barrel.p2p.spring.boot.messaging.Ledger;
 import io.barrel.p2p.test.InMemoryCluster;
@@ -84,10 +87,9 @@ class RemindersInOutboxTests {
             this.node = node;
             this.relay = new OutboxRelay(node.p2p(), table, 0);
             this.reminders = new P2pReminders(
-                    node.p2p().reminders(),
+                    following(node, new ReminderOutbox(relay, pool)),
                     (value, type) -> UTF_8.encode(String.valueOf(value)),
                     (payload, type) -> payload,
-                    new ReminderOutbox(relay, pool),
                     topic -> Optional.empty());
             node.p2p()
                     .reminders()
@@ -124,6 +126,10 @@ class RemindersInOutboxTests {
         }
     }
 
+    private static Reminders following(TestNode node, ReminderOutbox outbox) {
+        return new TransactionalReminders((RemindersClient) node.p2p().reminders(), outbox);
+    }
+
     @BeforeEach
     void start() {
         pool.setJdbcUrl(TestDatabase.H2.newDatabase());
@@ -143,7 +149,9 @@ class RemindersInOutboxTests {
     }
 
     private TransactionTemplate with(int propagation) {
-        TransactionTemplate template = new TransactionTemplate(new DataSourceTransactionManager(pool));
+        DataSourceTransactionManager manager = new DataSourceTransactionManager(pool);
+        ThreadTransaction.postProcessor().postProcessBeforeInitialization(manager, "manager");
+        TransactionTemplate template = new TransactionTemplate(manager);
         template.setPropagationBehavior(propagation);
         return template;
     }
@@ -225,8 +233,8 @@ class RemindersInOutboxTests {
         ReminderOutbox outbox = new ReminderOutbox(starting, pool);
         willAnswer(call -> {
                     Object page = call.callRealMethod();
-                    inTransaction(
-                            () -> assertThat(outbox.schedule(TOPIC, "a", SOON)).isPresent());
+                    inTransaction(() -> following(a.node, outbox).schedule(TOPIC, "a", SOON));
+                    assertThat(starting.status().pending()).isOne();
                     return page;
                 })
                 .willCallRealMethod()
@@ -278,17 +286,35 @@ class RemindersInOutboxTests {
     }
 
     @Test
-    void methodThatJoinsAFinishedTransactionIsToldToBeginItsOwn(CapturedOutput output) {
-        inTransaction(() -> afterCompletion(() -> {
-            a.schedule("direct");
-            with(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult(inner -> a.schedule("own"));
-        }));
-        assertThat(output).doesNotContain("REQUIRES_NEW");
+    void methodThatJoinsAFinishedTransactionNeedsNoRow() {
+        a.relay.stop();
 
-        inTransaction(() -> afterCompletion(() -> inTransaction(() -> a.schedule("joined"))));
+        inTransaction(() -> afterCompletion(() -> inTransaction(() -> {
+            a.schedule("joined");
+            assertThat(new JdbcTemplate(pool).queryForList("select id from p2p_outbox"))
+                    .isEmpty();
+        })));
 
-        assertThat(firedFromTheRows()).containsExactlyInAnyOrder("direct", "own");
-        assertThat(output).contains("schedule the reminder joined", "REQUIRES_NEW");
+        assertThat(firedInTheEnd()).containsExactly("joined");
+    }
+
+    @Test
+    void plainMethodsWriteRowsAndDoNotWaitForTheCommit() {
+        b.reminders.schedule(TOPIC, "paid", SOON, "paid");
+        b.reminders.schedule(TOPIC, "unpaid", SOON, "unpaid");
+        cluster.advance(Duration.ofSeconds(1));
+        transaction.executeWithoutResult(status -> {
+            a.reminders.schedule(TOPIC, "rolled back", SOON, "rolled back");
+            a.reminders.cancel(TOPIC, "unpaid");
+            status.setRollbackOnly();
+        });
+
+        a.dieAfter(() -> {
+            assertThat(a.reminders.schedule(TOPIC, "placed", SOON, "placed")).isCompleted();
+            assertThat(a.reminders.cancel(TOPIC, "paid")).isCompletedWithValue(Cancelled.WAITING);
+        });
+
+        assertThat(firedFromTheRows()).containsExactlyInAnyOrder("unpaid", "placed");
     }
 
     @Test
@@ -369,7 +395,7 @@ class RemindersInOutboxTests {
     void callFollowsAPlainOneThatTheLoopHasNotSeenYet() {
         inTransaction(() -> {
             a.schedule("a");
-            a.reminders.cancel(TOPIC, "a");
+            with(TransactionDefinition.PROPAGATION_NOT_SUPPORTED).execute(none -> a.reminders.cancel(TOPIC, "a"));
         });
 
         assertThat(firedInTheEnd()).containsExactly("a");
@@ -554,7 +580,7 @@ class RemindersInOutboxTests {
     }
 
     @Test
-    void otherTransactionsWriteNoRowAndWarnOnce(CapturedOutput output) {
+    void otherTransactionsWriteNoRowAndAForeignOneWarnsOnce(CapturedOutput output) {
         TransactionTemplate foreign = new TransactionTemplate(new Ledger());
         TransactionTemplate readOnly = with(TransactionDefinition.PROPAGATION_REQUIRED);
         readOnly.setReadOnly(true);
@@ -569,7 +595,7 @@ class RemindersInOutboxTests {
         }
 
         assertThat(firedInTheEnd()).containsExactlyInAnyOrder("foreign", "read-only");
-        assertThat(output).containsOnlyOnce("is read-only").containsOnlyOnce("is not a local transaction");
+        assertThat(output).containsOnlyOnce("is not in the outbox").contains("is not a local transaction");
     }
 
     @Test
@@ -582,8 +608,7 @@ class RemindersInOutboxTests {
 
         for (String name : List.of("a", "b")) {
             new TransactionTemplate(new DataSourceTransactionManager(routing))
-                    .executeWithoutResult(status ->
-                            assertThat(outbox.schedule(TOPIC, name, SOON)).isEmpty());
+                    .executeWithoutResult(status -> following(a.node, outbox).schedule(TOPIC, name, SOON));
         }
 
         assertThat(output).containsOnlyOnce("is routed to another database");

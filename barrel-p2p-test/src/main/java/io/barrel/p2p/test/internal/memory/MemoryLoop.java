@@ -49,6 +49,11 @@ final class MemoryLoop implements Loop {
         return MemoryFuture.of(future, process.time());
     }
 
+    @Override
+    public boolean canWait() {
+        return process.time().isOwnerThread();
+    }
+
     /** Handles a packet. */
     void arrive(Runnable task) {
         process.receive(() -> run(task));

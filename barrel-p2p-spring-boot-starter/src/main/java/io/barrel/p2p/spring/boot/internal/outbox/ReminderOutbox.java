@@ -3,14 +3,9 @@ package io.barrel.p2p.spring.boot.internal.outbox;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Change;
-import io.barrel.p2p.schedule.Cancelled;
-import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.internal.support.Transactions;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -25,21 +20,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class ReminderOutbox {
 
-    static final String LOGGER = "io.barrel.p2p.spring.boot.schedule.P2pReminders";
+    private static final Logger log = LoggerFactory.getLogger(ReminderTransaction.LOGGER);
 
-    private static final Logger log = LoggerFactory.getLogger(LOGGER);
-
-    private static final String READ_ONLY = "is read-only";
     private static final String FOREIGN = "is not a local transaction of the DataSource that has the outbox";
     private static final String ROUTED = "is routed to another database than that with the outbox, such as a tenant's";
 
     /** What to do about a call that bypasses the outbox. */
     private static final String FIX =
-            "Make it in a read-write transaction of the database with the cluster's tables, or call schedule before the commit and let the listener check that it happened.";
+            "Use a transaction of the database with the cluster's tables, or let the listener check that its work is still needed.";
 
     private final OutboxRelay relay;
     private final DataSourceTransactions transactions;
-    private final Transactions reporter = new Transactions(log);
 
     /** The reasons that were logged. */
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -59,47 +50,30 @@ public final class ReminderOutbox {
 
     private static Problem problem(String reason) {
         ProblemCode code = reason.equals(ROUTED) ? ProblemCode.DATABASE_ROUTING : ProblemCode.GUARANTEE_WEAKENED;
-        String cause = "A reminder is lost if the process dies right after its commit, because the transaction ";
+        String cause =
+                "A crash during a commit can lose the replacement or cancellation of a reminder, because the transaction ";
         return code.warning("outbox", cause + reason + ".", FIX).alreadyLogged();
     }
 
-    /** Schedules a reminder with the commit; empty if there is no transaction that can take the row. */
-    public Optional<CompletionStage<Void>> schedule(String topic, String name, Reminder reminder) {
-        return this.<@Nullable Void>write(new Change(topic, name, reminder), found -> null);
-    }
-
-    /** Cancels a reminder with the commit; empty if there is no transaction that can take the row. */
-    public Optional<CompletionStage<Cancelled>> cancel(String topic, String name) {
-        return write(new Change(topic, name, null), found -> found);
-    }
-
-    private <T extends @Nullable Object> Optional<CompletionStage<T>> write(
-            Change change, Function<Cancelled, T> result) {
-        OutboxTransaction transaction = Transactions.isActive() ? join(change) : null;
-        return transaction == null ? Optional.empty() : Optional.of(transaction.add(change, result));
-    }
-
-    private @Nullable OutboxTransaction join(Change change) {
-        for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
-            if (registered instanceof OutboxTransaction joined && joined.belongsTo(relay)) {
-                return joined.isCommitted() ? null : joined;
-            }
+    /** The rows for the calling thread's transaction, whose first change this is; null if it cannot take rows. */
+    @Nullable
+    ReminderTransaction begin(Change change, Transactions reporter) {
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            // Its commit writes nothing that the change would have to agree with.
+            return null;
         }
-        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-        if (readOnly || !transactions.isCurrent()) {
-            warnAfterCommit(change, readOnly ? READ_ONLY : FOREIGN);
+        if (!transactions.isCurrent()) {
+            warnAfterCommit(change, FOREIGN);
             return null;
         }
         if (!relay.table().isInTransactionDatabase()) {
             warnAfterCommit(change, ROUTED);
             return null;
         }
-        OutboxTransaction transaction = new OutboxTransaction(relay, reporter);
-        TransactionSynchronizationManager.registerSynchronization(transaction);
-        return transaction;
+        return new OutboxTransaction(relay, reporter);
     }
 
-    /** Not at once: the call may come from the callback of a transaction that is committed, and needs no row. */
+    /** A transaction that is rolled back needs no row. */
     private void warnAfterCommit(Change change, String reason) {
         if (warned.contains(reason)) {
             return;
@@ -111,10 +85,9 @@ public final class ReminderOutbox {
                     log.atWarn()
                             .addKeyValue("topic", change.topic())
                             .log(
-                                    "The call to {} is not in the outbox, because its transaction {}: it is lost if the"
-                                            + " process dies right after the commit. {} This is logged once",
+                                    "The call to {} is not in the outbox. {} {} This is logged once",
                                     change.forLog(),
-                                    reason,
+                                    problem(reason).cause(),
                                     FIX);
                 }
             }

@@ -32,15 +32,14 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
         this.transactions = transactions;
     }
 
-    static boolean isInTransaction() {
-        return TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.isActualTransactionActive();
-    }
-
     /** As {@link Transactions#afterCommit}, for a thread that is in a transaction. */
     static <T> CompletionStage<T> register(
-            String what, Supplier<CompletionStage<T>> action, Transactions transactions) {
+            ThreadTransaction transaction,
+            String what,
+            Supplier<CompletionStage<T>> action,
+            Transactions transactions) {
         AfterCommitSynchronization<T> later = new AfterCommitSynchronization<>(what, action, transactions);
+        transaction.onEnd(later::onEnd);
         TransactionSynchronizationManager.registerSynchronization(later);
         return later.result;
     }
@@ -55,15 +54,12 @@ final class AfterCommitSynchronization<T> implements TransactionSynchronization 
         rolledBack |= !laterSavepoints.contains(savepoint);
     }
 
-    /** Not in {@code afterCommit()}, which is skipped if this was registered in another {@code afterCommit()}. */
-    @Override
-    public void afterCompletion(int status) {
+    private void onEnd(int status) {
         if (rolledBack || status == STATUS_ROLLED_BACK) {
             result.completeExceptionally(
                     new CancellationException("Did not " + what + ": the transaction was rolled back"));
         } else if (status != STATUS_COMMITTED) {
-            String message = "Did not " + what + ": it is not known whether the transaction was committed. "
-                    + Transactions.UNKNOWN_OUTCOME_HINT;
+            String message = "Did not " + what + ": it is not known whether the transaction was committed";
             if (result.completeExceptionally(new CancellationException(message))) {
                 transactions.report(message, null);
             }

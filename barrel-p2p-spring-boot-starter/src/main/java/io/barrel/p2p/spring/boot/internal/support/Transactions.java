@@ -15,11 +15,6 @@ import org.springframework.util.ClassUtils;
  */
 public final class Transactions {
 
-    /** Spring reports an unknown outcome for a failed commit, and to a method that joins a finished transaction. */
-    public static final String UNKNOWN_OUTCOME_HINT = "Unless the commit has failed, a @Transactional method has joined"
-            + " a transaction that had already ended, as in a @TransactionalEventListener: give that method"
-            + " @Transactional(propagation = REQUIRES_NEW)";
-
     private static final boolean PRESENT = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronization", Transactions.class.getClassLoader());
 
@@ -31,19 +26,27 @@ public final class Transactions {
         this.logger = logger;
     }
 
-    /** Whether the current thread is in a transaction. */
+    /** Whether the current thread has the resources of a transaction, even of one that has just ended. */
     public static boolean isActive() {
-        return PRESENT && AfterCommitSynchronization.isInTransaction();
+        return PRESENT && ThreadTransaction.isActive();
+    }
+
+    /** The transaction of the current thread; null if there is none, or it has ended. */
+    public static @Nullable ThreadTransaction open() {
+        return PRESENT ? ThreadTransaction.open() : null;
     }
 
     /**
-     * Runs an action after the commit of the current thread's transaction, or at once if there is none.
+     * Runs an action after the commit of the current thread's transaction, or at once if none is open.
      *
      * @param what the action, as messages name it, such as {@code publish to news}
      * @return the action's result; fails with {@link java.util.concurrent.CancellationException} if there is no commit
      */
     public <T> CompletionStage<T> afterCommit(String what, Supplier<CompletionStage<T>> action) {
-        return isActive() ? AfterCommitSynchronization.register(what, action, this) : action.get();
+        ThreadTransaction transaction = open();
+        return transaction == null
+                ? action.get()
+                : AfterCommitSynchronization.register(transaction, what, action, this);
     }
 
     /** Logs that deferred work may be lost, because its caller cannot wait for the stage within the transaction. */

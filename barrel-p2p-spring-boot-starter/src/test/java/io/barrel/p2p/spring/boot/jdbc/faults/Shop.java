@@ -109,11 +109,7 @@ public final class Shop implements Commands {
         Reminder reminder = Reminder.at(Instant.ofEpochMilli(dueMillis));
         transact(Halt.ORDER, commit, () -> {
             jdbc.update("insert into orders (id, due) values (?, to_timestamp(? / 1000.0))", id, dueMillis);
-            if (guarantees) {
-                reminders.scheduleAfterCommit(TOPIC, id, reminder, id);
-            } else {
-                reminders.schedule(TOPIC, id, reminder, id);
-            }
+            reminders.schedule(TOPIC, id, reminder, id);
         });
         return "";
     }

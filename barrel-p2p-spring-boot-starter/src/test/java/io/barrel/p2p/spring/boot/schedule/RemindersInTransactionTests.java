@@ -4,10 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
+import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
 import io.barrel.p2p.spring.boot.messaging.Ledger;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
@@ -23,13 +28,18 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @ExtendWith(OutputCaptureExtension.class)
-class RemindersAfterCommitTests {
+class RemindersInTransactionTests {
 
     private static final String TOPIC = "unpaid";
     private static final Reminder NOW = Reminder.in(Duration.ZERO);
@@ -40,10 +50,9 @@ class RemindersAfterCommitTests {
 
     private final Reminders plain = cluster.node(0).p2p().reminders();
     private final P2pReminders reminders = new P2pReminders(
-            plain,
+            new TransactionalReminders((RemindersClient) plain, null),
             (value, type) -> UTF_8.encode(String.valueOf(value)),
             (payload, type) -> payload,
-            null,
             topic -> Optional.empty());
     private final Ledger ledger = new Ledger();
     private final TransactionTemplate transaction = new TransactionTemplate(ledger);
@@ -53,6 +62,7 @@ class RemindersAfterCommitTests {
 
     @BeforeEach
     void handle() {
+        ThreadTransaction.postProcessor().postProcessBeforeInitialization(ledger, "ledger");
         plain.recurrences(CronRecurrence.KIND, CronRecurrence::parse);
         plain.handle(TOPIC, occurrence -> fired.add(UTF_8.decode(occurrence.payload()) + "=" + ledger.read("tea")));
         cluster.advance(Duration.ofMinutes(1));
@@ -74,7 +84,7 @@ class RemindersAfterCommitTests {
     }
 
     @Test
-    void reminderThatIsDueAtOnceReadsWhatItsTransactionWrote(CapturedOutput output) {
+    void reminderThatIsDueAtOnceReadsWhatItsTransactionWrote() {
         CompletionStage<Void> stage = transaction.execute(status -> {
             ledger.write("tea", 7);
             CompletionStage<Void> later = reminders.scheduleAfterCommit(TOPIC, "a", NOW, "a");
@@ -84,7 +94,6 @@ class RemindersAfterCommitTests {
 
         assertThat(firedInTheEnd()).containsExactly("a=7");
         assertThat(stage).isCompleted();
-        assertThat(output).doesNotContain("in a transaction");
     }
 
     @Test
@@ -199,39 +208,142 @@ class RemindersAfterCommitTests {
     }
 
     @Test
-    void failureAfterTheCommitIsLoggedAndDoesNotFailTheTransaction(CapturedOutput output) {
-        List<CompletionStage<?>> stages = new ArrayList<>();
-        transaction.executeWithoutResult(status -> {
-            ledger.write("tea", 7);
-            stages.add(schedule("a"));
-            stages.add(reminders.cancelAfterCommit(TOPIC, "b"));
-            cluster.stop(cluster.node(0));
-        });
+    void stoppedNodeFailsTheCallAndTheCommit() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> transaction.executeWithoutResult(status -> {
+                    ledger.write("tea", 7);
+                    schedule("a");
+                    cluster.stop(cluster.node(0));
+                    assertThatIllegalStateException().isThrownBy(() -> reminders.cancel(TOPIC, "b"));
+                }))
+                .withMessageContaining("Cannot schedule a reminder of the topic");
 
-        assertThat(ledger.read("tea")).isEqualTo(7);
-        assertThat(stages).hasSize(2).allSatisfy(stage -> assertThat(stage).isCompletedExceptionally());
-        assertThat(output)
-                .contains("Cannot schedule a reminder (a) of the topic unpaid")
-                .contains("Cannot cancel a reminder (b) of the topic unpaid");
+        assertThat(ledger.read("tea")).isZero();
     }
 
     @Test
-    void plainMethodsWarnOnceInATransactionAndTakeEffectAtOnce(CapturedOutput output) {
-        reminders.schedule(TOPIC, "cancelled", SOON, "cancelled");
-        reminders.cancel(TOPIC, "unknown");
-        assertThat(output).doesNotContain("in a transaction");
+    void failureAfterTheCommitIsLoggedAndDoesNotFailTheTransaction(CapturedOutput output) {
+        CompletionStage<Cancelled> stage = transaction.execute(status -> {
+            ledger.write("tea", 7);
+            after(true, () -> cluster.stop(cluster.node(0)));
+            return reminders.cancelAfterCommit(TOPIC, "b");
+        });
 
-        for (int i = 0; i < 2; i++) {
-            transaction.executeWithoutResult(status -> {
-                reminders.schedule(TOPIC, "a", SOON, "a");
-                reminders.cancel(TOPIC, "cancelled");
+        assertThat(ledger.read("tea")).isEqualTo(7);
+        assertThat(stage).isCompletedExceptionally();
+        assertThat(output).contains("was committed, but this node could not cancel the reminder b of the topic unpaid");
+    }
+
+    @ParameterizedTest(name = "commits: {0}")
+    @ValueSource(booleans = {true, false})
+    void plainMethodsFollowTheTransactionAndDoNotWaitForIt(boolean commits) {
+        reminders.schedule(TOPIC, "paid", Reminder.in(Duration.ofMinutes(3)), "paid");
+
+        transaction.executeWithoutResult(status -> {
+            ledger.write("tea", 7);
+            assertThat(reminders.schedule(TOPIC, "placed", NOW, "placed")).isCompleted();
+            assertThat(reminders.cancel(TOPIC, "paid")).isCompletedWithValue(Cancelled.WAITING);
+            assertThat(firedInTheEnd()).isEmpty();
+            if (!commits) {
                 status.setRollbackOnly();
-            });
-        }
+            }
+        });
 
-        assertThat(firedInTheEnd()).containsExactly("a=0");
-        assertThat(output.getAll())
-                .containsOnlyOnce("Use scheduleAfterCommit")
-                .containsOnlyOnce("Use cancelAfterCommit");
+        assertThat(firedInTheEnd()).containsExactly(commits ? "placed=7" : "paid=0");
+    }
+
+    @Test
+    void transactionSeesItsOwnChanges() {
+        Reminder later = Reminder.in(Duration.ofDays(1));
+        List.of("cancelled", "kept").forEach(name -> reminders.schedule(TOPIC, name, later, name));
+        cluster.advance(Duration.ofSeconds(1));
+
+        transaction.executeWithoutResult(status -> {
+            reminders.schedule(TOPIC, "a", later, "a");
+            reminders.cancel(TOPIC, "cancelled");
+            schedule("after the commit");
+
+            assertThat(reminders.find(TOPIC, "a").flatMap(ReminderStatus::next)).isPresent();
+            assertThat(reminders.find(TOPIC, "cancelled")).isEmpty();
+            assertThat(reminders.list(TOPIC)).map(ReminderStatus::name).containsExactly("a", "kept");
+            assertThat(reminders.fireNow(TOPIC, "cancelled")).isCompletedWithValue(false);
+            assertThat(reminders.fireNow(TOPIC, "a")).isCompletedWithValue(true);
+            assertThat(plain.list(TOPIC)).map(ReminderStatus::name).containsExactly("cancelled", "kept");
+            assertThat(firedInTheEnd()).isEmpty();
+        });
+
+        assertThat(firedInTheEnd()).containsExactly("a=0", "after the commit=0");
+    }
+
+    @Test
+    void reminderThatItsTransactionCancelsAgainNeverFires() {
+        transaction.executeWithoutResult(status -> {
+            reminders.schedule(TOPIC, "a", NOW, "a");
+            reminders.cancel(TOPIC, "a");
+        });
+
+        assertThat(firedInTheEnd()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "in afterCommit: {0}, commits: {1}")
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void callsAfterTheEndTakeEffectAtOnce(boolean inAfterCommit, boolean commits) {
+        List<Object> seen = new ArrayList<>();
+        transaction.executeWithoutResult(outer -> {
+            after(inAfterCommit, () -> {
+                seen.add(reminders.find(TOPIC, "first").isPresent());
+                with(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult(own -> {
+                    schedule("rolled back");
+                    own.setRollbackOnly();
+                });
+                transaction.executeWithoutResult(joined -> {
+                    schedule("joined").toCompletableFuture().join();
+                    seen.add(reminders
+                            .cancelAfterCommit(TOPIC, "first")
+                            .toCompletableFuture()
+                            .join());
+                    joined.setRollbackOnly();
+                });
+            });
+            schedule("first");
+            if (!commits) {
+                outer.setRollbackOnly();
+            }
+        });
+        transaction.executeWithoutResult(next -> {
+            schedule("rolled back later");
+            next.setRollbackOnly();
+        });
+
+        assertThat(seen).containsExactly(commits, commits ? Cancelled.WAITING : Cancelled.NOT_FOUND);
+        assertThat(firedInTheEnd()).containsExactly("joined=0");
+    }
+
+    @Test
+    void methodThatJoinsAFinishedTransactionOfAManagerThatIsNoBeanLosesNothing() {
+        TransactionTemplate unseen = new TransactionTemplate(new Ledger());
+
+        unseen.executeWithoutResult(outer -> after(false, () -> unseen.execute(joined -> schedule("joined"))));
+
+        assertThat(firedInTheEnd()).containsExactly("joined=0");
+    }
+
+    /** Spring calls a {@code @TransactionalEventListener} in {@code afterCompletion}. */
+    private static void after(boolean inAfterCommit, Runnable callback) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                if (inAfterCommit) {
+                    callback.run();
+                }
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                if (!inAfterCommit) {
+                    callback.run();
+                }
+            }
+        });
     }
 }
