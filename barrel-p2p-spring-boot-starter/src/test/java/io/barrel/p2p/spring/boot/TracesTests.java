@@ -10,6 +10,7 @@ import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
 import io.barrel.p2p.spring.boot.service.P2pClients;
+import io.barrel.p2p.spring.boot.service.P2pOneWay;
 import io.barrel.p2p.spring.boot.service.P2pService;
 import io.barrel.testsupport.LogCapture;
 import io.micrometer.observation.Observation;
@@ -202,6 +203,7 @@ class TracesTests {
 
         CompletableFuture<Integer> price(String item);
 
+        @P2pOneWay
         void buy(String item);
 
         CompletableFuture<String> hold(String item);

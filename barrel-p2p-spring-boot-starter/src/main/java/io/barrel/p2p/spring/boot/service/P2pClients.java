@@ -12,12 +12,10 @@ import java.time.Duration;
  * <ul>
  *   <li>{@link java.util.concurrent.CompletionStage} or {@link java.util.concurrent.CompletableFuture}: returns at
  *       once; completes with the result, or fails as below. Cancelling it cancels the call on the other node.
- *   <li>{@code void}: sends a one-way message with {@link io.barrel.p2p.service.ServiceRegistry#cast}, to the instance
- *       that {@link io.barrel.p2p.service.ServiceRegistry#whereis} chooses. Returns at once. If the message does not
- *       arrive or its handler fails, this is only logged, at debug level. If this node has not started or joined yet, a
- *       warning is logged.
- *   <li>Any other type: blocks until the result arrives. If the thread is interrupted, the method throws
- *       {@link java.util.concurrent.CancellationException} and the thread stays interrupted.
+ *   <li>Any other type, including {@code void}: blocks until the service's method has ended. If the thread is
+ *       interrupted, the method throws {@link java.util.concurrent.CancellationException} and the thread stays
+ *       interrupted.
+ *   <li>{@code void} with {@link P2pOneWay}: sends a one-way message, and returns at once.
  *   <li>A {@code default} method runs locally, and may call the other methods.
  * </ul>
  *
@@ -52,7 +50,7 @@ public interface P2pClients {
      * @param type an interface
      * @param service the name of the service
      * @param timeout how long to wait for a result, 1 ms to {@link io.barrel.p2p.messaging.Messaging#MAX_TIMEOUT}
-     * @param choice which instance is called; methods that return {@code void} ignore it
+     * @param choice which instance is called; {@link P2pOneWay} methods ignore it
      * @throws io.barrel.p2p.spring.boot.method.InvalidMethodException if a method of the interface cannot be called
      * @throws IllegalArgumentException if a service cannot have that name, or the timeout is out of bounds
      */

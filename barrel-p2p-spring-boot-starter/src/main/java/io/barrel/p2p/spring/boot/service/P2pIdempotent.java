@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * Marks a method of a service's interface as idempotent: it may safely run twice for one call, like a method that only
  * reads. If the called instance is lost, clients of {@link P2pClients} then retry on another one, although the first
  * may have handled the call. On an interface, the annotation applies to all methods that are declared there. It has no
- * effect on {@code void} methods, whose failures are not reported to the caller.
+ * effect on {@link P2pOneWay} methods, whose failures are not reported to the caller.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

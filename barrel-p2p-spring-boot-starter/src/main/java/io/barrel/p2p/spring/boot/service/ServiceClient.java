@@ -64,7 +64,7 @@ final class ServiceClient implements InvocationHandler {
         }
         ServiceMethod called = Objects.requireNonNull(methods.get(Signature.of(method)));
         ByteBuffer payload = calls.call(called, arguments);
-        if (method.getReturnType() == void.class) {
+        if (called.oneWay()) {
             // The node reports a failure.
             registry.cast(service, payload);
             return null;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -22,9 +23,15 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param returned what it returns, type variables of its class resolved
  * @param exceptions what it declares to throw, type variables of its class resolved
  * @param idempotent whether it may be called twice for one call
+ * @param oneWay whether a client sends its calls without waiting for them
  */
 record ServiceMethod(
-        Method method, List<Type> parameters, ReturnType returned, List<Class<?>> exceptions, boolean idempotent) {
+        Method method,
+        List<Type> parameters,
+        ReturnType returned,
+        List<Class<?>> exceptions,
+        boolean idempotent,
+        boolean oneWay) {
 
     /**
      * Reads a method of a service.
@@ -74,7 +81,23 @@ record ServiceMethod(
         }
         boolean idempotent = AnnotatedElementUtils.hasAnnotation(method, P2pIdempotent.class)
                 || AnnotatedElementUtils.isAnnotated(method.getDeclaringClass(), P2pIdempotent.class);
-        return new ServiceMethod(method, parameters, returned, exceptions(type, method), idempotent);
+        boolean oneWay = AnnotatedElementUtils.hasAnnotation(method, P2pOneWay.class);
+        if (oneWay && result != void.class) {
+            throw new InvalidMethodException(
+                    owner + " has the @P2pOneWay method " + method.getName() + ", which returns a "
+                            + result.getTypeName() + " although its calls have no reply",
+                    "Return void, or remove @P2pOneWay.",
+                    null);
+        }
+        if (!oneWay
+                && !type.isInterface()
+                && AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, type), P2pOneWay.class)) {
+            throw new InvalidMethodException(
+                    owner + " has @P2pOneWay on its method " + method.getName() + ", where no client sees it",
+                    "Move it to the method of " + method.getDeclaringClass().getSimpleName() + ".",
+                    null);
+        }
+        return new ServiceMethod(method, parameters, returned, exceptions(type, method), idempotent, oneWay);
     }
 
     private static List<Class<?>> exceptions(Class<?> type, Method method) {

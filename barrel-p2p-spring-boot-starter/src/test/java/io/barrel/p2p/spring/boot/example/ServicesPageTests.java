@@ -52,10 +52,9 @@ class ServicesPageTests {
                     .getBean(P2pClients.class)
                     .client(Pricing.class, "pricing")
                     .change(new Price("tea", 300));
-            await().atMost(AWAIT_TIMEOUT)
-                    .untilAsserted(() -> assertThat(calculator.cents(List.of("tea", "tea")))
-                            .succeedsWithin(AWAIT_TIMEOUT)
-                            .isEqualTo(600));
+            assertThat(calculator.cents(List.of("tea", "tea")))
+                    .succeedsWithin(AWAIT_TIMEOUT)
+                    .isEqualTo(600);
             assertThatExceptionOfType(MessagingException.class)
                     .isThrownBy(() -> calculator.cents("gin"))
                     .withMessageContaining("IllegalArgumentException: no price of gin");

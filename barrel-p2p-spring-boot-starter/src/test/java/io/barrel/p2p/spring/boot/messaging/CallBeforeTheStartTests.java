@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.barrel.p2p.service.NoSuchServiceException;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.service.P2pClients;
+import io.barrel.p2p.spring.boot.service.P2pOneWay;
 import io.barrel.p2p.wire.NodeId;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -69,6 +70,7 @@ class CallBeforeTheStartTests {
 
         int price(String item);
 
+        @P2pOneWay
         void buy(String item);
     }
 

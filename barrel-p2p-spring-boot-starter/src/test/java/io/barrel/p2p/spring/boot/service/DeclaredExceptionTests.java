@@ -285,6 +285,11 @@ class DeclaredExceptionTests {
     }
 
     @Test
+    void voidMethodThrowsItsDeclaredException() {
+        assertThatThrownBy(shop::reserve).isInstanceOf(ClosedException.class).hasMessage("on Sundays");
+    }
+
+    @Test
     void nothingRunsOfAClassThatIsNotDeclared() throws NoSuchMethodException {
         assertThat(read("{\"types\":[\"" + Trap.class.getName() + "\"],\"properties\":{}}"))
                 .isInstanceOf(RemoteErrorException.class);
@@ -347,6 +352,8 @@ class DeclaredExceptionTests {
 
         int print() throws IOException;
 
+        void reserve() throws ClosedException;
+
         int doAnything() throws Exception;
     }
 
@@ -379,6 +386,11 @@ class DeclaredExceptionTests {
         @Override
         public CompletableFuture<Integer> sellLater(Failure failure) {
             return CompletableFuture.failedFuture(failure.exception());
+        }
+
+        @Override
+        public void reserve() throws ClosedException {
+            throw new ClosedException("on Sundays");
         }
 
         @Override

@@ -151,7 +151,7 @@ class P2pClientsTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void voidMethodIsFireAndForget(boolean arrives) {
+    void oneWayMethodIsFireAndForget(boolean arrives) {
         given(services.cast(any(), any()))
                 .willReturn(
                         arrives
@@ -161,6 +161,15 @@ class P2pClientsTests {
         clients.client(Shop.class, "shop").close("tonight");
 
         verify(services).cast("shop", UTF_8.encode("{\"method\":\"close\",\"arguments\":[\"tonight\"]}"));
+    }
+
+    @Test
+    void voidMethodIsARequestThatThrowsItsFailure() {
+        shop("null").open();
+        assertThat(sent).containsExactly("{\"method\":\"open\",\"arguments\":[]}");
+
+        assertThatThrownBy(shop(CompletableFuture.failedFuture(new NoSuchServiceException("shop")))::open)
+                .isInstanceOf(NoSuchServiceException.class);
     }
 
     @Test
@@ -260,7 +269,10 @@ class P2pClientsTests {
 
         CompletableFuture<@Nullable Void> done();
 
+        @P2pOneWay
         void close(String when);
+
+        void open();
 
         default String nameOfFirst(String otherwise) {
             Item first = first();
