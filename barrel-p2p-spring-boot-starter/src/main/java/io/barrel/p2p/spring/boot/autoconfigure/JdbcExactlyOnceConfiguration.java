@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.util.ClassUtils;
 
 /** The table {@code p2p_run}, for methods with {@code exactlyOnce}. */
 @Configuration(proxyBeanMethods = false)
@@ -65,8 +66,10 @@ final class JdbcExactlyOnceConfiguration {
         return new RunPruner(records, node.problems());
     }
 
-    /** Pools, routers and the transaction managers of spring-orm are examined by reflection. */
+    /** Pools, routers, and the transaction managers and sessions of spring-orm are examined by reflection. */
     static final class Hints implements RuntimeHintsRegistrar {
+
+        private static final String SESSION = "org.hibernate.internal.SessionImpl";
 
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -75,7 +78,9 @@ final class JdbcExactlyOnceConfiguration {
             types.add("org.springframework.orm.jpa.JpaTransactionManager");
             types.add("org.springframework.orm.jpa.hibernate.HibernateTransactionManager");
             types.add("org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource");
-            types.add("jakarta.persistence.EntityManagerFactory");
+            types.add(SESSION);
+            types.add("org.hibernate.internal.SessionFactoryImpl");
+            types.add("org.hibernate.context.spi.CurrentTenantIdentifierResolver");
             for (String type : types) {
                 hints.reflection()
                         .registerTypeIfPresent(
@@ -83,6 +88,16 @@ final class JdbcExactlyOnceConfiguration {
                                 type,
                                 MemberCategory.INVOKE_PUBLIC_METHODS,
                                 MemberCategory.INVOKE_DECLARED_METHODS);
+            }
+            hints.reflection()
+                    .registerTypeIfPresent(
+                            classLoader,
+                            "org.springframework.orm.jpa.EntityManagerHolder",
+                            MemberCategory.ACCESS_DECLARED_FIELDS);
+            if (ClassUtils.isPresent(SESSION, classLoader)) {
+                hints.proxies()
+                        .registerJdkProxy(
+                                ClassUtils.getAllInterfacesForClass(ClassUtils.resolveClassName(SESSION, classLoader)));
             }
         }
     }

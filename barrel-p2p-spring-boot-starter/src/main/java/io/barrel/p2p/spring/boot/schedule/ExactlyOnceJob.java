@@ -36,18 +36,13 @@ final class ExactlyOnceJob implements Job {
         this.admission = admission;
         this.transaction = transaction;
         if (!TrainingRun.isActive()) {
-            // At the start, so that a misrouted method is reported before its first run.
+            // At the start, on a thread that has selected no tenant.
             routing.obtain();
         }
     }
 
     private Routing examineDataSource() {
-        Routing examined = records.newRouting(admission.hasSpareConnection());
-        // Hibernate's statements cannot be watched.
-        if (!transaction.isJdbc() && (transaction.isMultiTenant() || examined.mayHaveTenants())) {
-            reportMisrouted("If it selects another, its writes still go to the default one.");
-        }
-        return examined;
+        return records.newRouting(admission.hasSpareConnection());
     }
 
     @Override
@@ -59,7 +54,7 @@ final class ExactlyOnceJob implements Job {
         try {
             entry = records.prepare(occurrence);
             try (RunSession session = new RunSession(transaction, records.dataSource())) {
-                BooleanSupplier hasSwitched = routing.obtain().watch(session.begin());
+                BooleanSupplier hasSwitched = session.watch(session.begin(), routing.obtain());
                 if (entry.insert()) {
                     admission.setWaiting(false);
                     requireNotInterrupted(occurrence);
@@ -94,9 +89,7 @@ final class ExactlyOnceJob implements Job {
         AtomicReference<@Nullable RuntimeException> refused = new AtomicReference<>();
         session.enterApplication(() -> {
             if (hasSwitched.getAsBoolean()) {
-                RuntimeException e = new InvalidDataAccessApiUsageException(reportMisrouted(
-                                "It has selected another in the routing DataSource, so its run fails. If that is a read replica, set read-only=true on its pool.")
-                        + " " + RunRecords.TENANT_FIX);
+                RuntimeException e = misrouted();
                 refused.set(e);
                 throw e;
             }
@@ -109,12 +102,13 @@ final class ExactlyOnceJob implements Job {
         requireNotInterrupted(occurrence);
     }
 
-    private String reportMisrouted(String consequence) {
+    private RuntimeException misrouted() {
         String name = String.valueOf(transaction.definition().getName());
-        String cause = name + " has exactlyOnce, so its transaction begins before it is called, on the default tenant. "
-                + consequence;
+        String cause = name + " has exactlyOnce, so its transaction begins before it is called, on the default tenant."
+                + " It has selected another, so its run fails. If that is a read replica, set read-only=true on"
+                + " its pool.";
         records.reportMisrouted(name, cause);
-        return cause;
+        return new InvalidDataAccessApiUsageException(cause + " " + RunRecords.TENANT_FIX);
     }
 
     /** Other failures before the method are errors of configuration, which no wait would mend. */

@@ -1,15 +1,19 @@
 package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.spring.boot.internal.jdbc.NetworkTimeout;
+import io.barrel.p2p.spring.boot.internal.jdbc.Routing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -41,15 +45,8 @@ final class RunSession implements AutoCloseable {
     Connection begin() throws SQLException {
         if (transaction.isJdbc() && !TransactionSynchronizationManager.hasResource(dataSource)) {
             Connection borrowed = dataSource.getConnection();
-            TransactionSynchronizationManager.bindResource(dataSource, new ConnectionHolder(borrowed) {
-                @Override
-                public void requested() {
-                    if (beforeStatement != null) {
-                        beforeStatement.run();
-                    }
-                    super.requested();
-                }
-            });
+            TransactionSynchronizationManager.bindResource(
+                    dataSource, new CheckedHolder(new SimpleConnectionHandle(borrowed)));
             ownsConnection = true;
             use(borrowed);
         }
@@ -65,13 +62,47 @@ final class RunSession implements AutoCloseable {
         return holder.getConnection();
     }
 
+    /**
+     * Returns a test of whether this thread has selected another tenant than that of the transaction, which has just
+     * begun. If it can, the entity manager and the connection of a JPA transaction are checked as a JDBC manager's is.
+     */
+    BooleanSupplier watch(Connection begun, Routing routing) {
+        BooleanSupplier routed = routing.watch(begun);
+        RunEntityManager entities = transaction.isJdbc() ? null : RunEntityManager.of(transaction);
+        BooleanSupplier resolved = entities == null ? null : entities.watchTenant();
+        if (!transaction.isJdbc() && (resolved != null || routing.isWatching())) {
+            checkBoundConnection();
+            if (entities != null) {
+                entities.checkEachUse(this::check);
+            }
+        }
+        return resolved == null ? routed : () -> resolved.getAsBoolean() || routed.getAsBoolean();
+    }
+
+    /** The manager keeps its own holder, and unbinds this one in its place. */
+    private void checkBoundConnection() {
+        ConnectionHolder bound = (ConnectionHolder) TransactionSynchronizationManager.unbindResource(dataSource);
+        ConnectionHolder checked = new CheckedHolder(Objects.requireNonNull(bound.getConnectionHandle()));
+        TransactionSynchronizationManager.bindResource(dataSource, checked);
+        checked.setSynchronizedWithTransaction(bound.isSynchronizedWithTransaction());
+        if (bound.hasTimeout()) {
+            checked.setTimeoutInMillis(bound.getTimeToLiveInMillis());
+        }
+    }
+
+    private void check() {
+        if (beforeStatement != null) {
+            beforeStatement.run();
+        }
+    }
+
     private void use(Connection used) throws SQLException {
         connection = used;
         timeout = new NetworkTimeout(used);
         timeout.apply();
     }
 
-    /** The application's code follows. With a JDBC manager, the check precedes each of its uses of the connection. */
+    /** The application's code follows. The check precedes each of its uses of the connection or entity manager. */
     void enterApplication(Runnable check) {
         beforeStatement = check;
         restoreTimeout();
@@ -92,6 +123,7 @@ final class RunSession implements AutoCloseable {
     public void close() {
         // Some drivers close their connection, or the database's file, on a thread that is interrupted.
         boolean interrupted = Thread.interrupted();
+        beforeStatement = null;
         try {
             if (status != null && !status.isCompleted()) {
                 applyTimeout();
@@ -131,6 +163,20 @@ final class RunSession implements AutoCloseable {
     private void restoreTimeout() {
         if (timeout != null) {
             timeout.restore();
+        }
+    }
+
+    /** Spring requests the connection from its holder for each statement of a {@code JdbcTemplate}. */
+    private final class CheckedHolder extends ConnectionHolder {
+
+        CheckedHolder(ConnectionHandle handle) {
+            super(handle);
+        }
+
+        @Override
+        public void requested() {
+            check();
+            super.requested();
         }
     }
 
@@ -180,6 +226,7 @@ final class RunSession implements AutoCloseable {
 
         @Override
         public void beforeCompletion() {
+            beforeStatement = null;
             applyTimeout();
         }
 

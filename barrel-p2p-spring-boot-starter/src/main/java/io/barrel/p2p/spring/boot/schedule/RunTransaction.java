@@ -5,7 +5,6 @@ import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +61,11 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         return targetOf(manager) instanceof DataSourceTransactionManager;
     }
 
-    /** Whether Hibernate chooses a tenant when the transaction begins. */
-    boolean isMultiTenant() {
+    /** The factory under which a manager of spring-orm binds its entity manager to the thread; null for others. */
+    @Nullable
+    Object entityManagerFactory() {
         Object factory = property(targetOf(manager), "getEntityManagerFactory");
-        factory = factory == null ? property(targetOf(manager), "getSessionFactory") : factory;
-        return factory != null
-                && property(factory, "getProperties") instanceof Map<?, ?> settings
-                && (settings.containsKey("hibernate.tenant_identifier_resolver")
-                        || settings.containsKey("hibernate.multi_tenant_connection_provider"));
+        return factory == null ? property(targetOf(manager), "getSessionFactory") : factory;
     }
 
     private static Object targetOf(Object manager) {
@@ -164,7 +160,8 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         return property(manager, "getDataSource") instanceof DataSource managed ? managed : null;
     }
 
-    private static @Nullable Object property(Object bean, String getterName) {
+    /** Calls a public method without parameters; null if there is none. */
+    static @Nullable Object property(Object bean, String getterName) {
         Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), getterName);
         if (getter == null) {
             return null;

@@ -370,7 +370,6 @@ class ExactlyOnceJobIT {
     void methodThatSelectsATenantsDatabaseFails(TestDatabase server) throws Exception {
         App app = new App(routingTo(server.newDatabase(), server.newDatabase()));
 
-        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         assertTenantIsRefused(app);
     }
 
@@ -398,7 +397,6 @@ class ExactlyOnceJobIT {
         app.run(() -> withOther(() -> app.jdbc.execute("select * from effect")));
 
         assertThat(app.records.misrouted()).isEmpty();
-        assertThat(app.records.newRouting(true).mayHaveTenants()).isFalse();
     }
 
     @Test
@@ -408,7 +406,6 @@ class ExactlyOnceJobIT {
         assertThatThrownBy(() -> app.run(() -> withOther(() -> app.write("of the tenant"))))
                 .hasMessageContaining("Cannot tell");
 
-        assertThat(app.records.newRouting(true).mayHaveTenants()).isTrue();
         app.assertRetryHasTheOnlyEffect();
     }
 

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -143,26 +142,9 @@ public final class Routing {
         };
     }
 
-    /** Whether a router has a tenant among its targets, or declares none. Called outside a transaction. */
-    public boolean mayHaveTenants() {
-        if (router == null) {
-            return false;
-        }
-        TransactionSynchronizationManager.setCurrentTransactionReadOnly(true);
-        try {
-            DataSource forReads = target();
-            for (DataSource target : router.getResolvedDataSources().values()) {
-                if (!target.equals(forReads) && tenantOf(target) != null) {
-                    return true;
-                }
-            }
-            return router.getResolvedDataSources().isEmpty();
-        } catch (SQLException | RuntimeException e) {
-            log.atDebug().setCause(e).log("A target of the DataSource cannot be examined");
-            return true;
-        } finally {
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
-        }
+    /** Whether {@link #watch} can still find a tenant. */
+    public boolean isWatching() {
+        return router != null || samples.get() > 0;
     }
 
     /** The tenant to which a data source leads now; null if it leads to the cluster's tables, or to a read replica. */
