@@ -19,7 +19,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>With {@code @Retryable} or {@code @ConcurrencyLimit}, the leadership is checked again before each try and after
  * the wait for a turn. If it has ended, the call returns as on other nodes, and the failure of an earlier try is
- * logged.
+ * logged. With {@code @Async}, the leadership is checked on the thread that runs the method.
  *
  * <p>The node may lose the leadership while the method runs. Check {@link CurrentLeadership#get} between the steps of
  * long work, or have the thread {@linkplain #interrupt interrupted}. If the node stops while the method runs, the

@@ -11,7 +11,8 @@ import org.springframework.aop.ProxyMethodInvocation;
 
 /**
  * A call of a {@link LeaderOnly} method that has passed the first check. It is skipped after all if that leadership
- * ends while it waits for its next try or its turn. Confined to the thread that runs the call.
+ * ends while it waits for its next try or its turn. Confined to the thread that runs the call, which {@code @Async}
+ * hands over through its executor.
  *
  * <p>The advice that waits sees a skipped call return, because a retry's policy may repeat any exception. The advice
  * outside of it sees an exception, because a transaction or a cache may be ordered before Spring Retry, and must keep
@@ -46,7 +47,7 @@ final class LeaderOnlyCall {
 
     /**
      * Whether an invocation is a further try of a call whose leadership has ended. The first check sees such tries if
-     * the application orders the retry before it.
+     * the application orders the retry before it, and sees a call again behind {@code @Async}.
      */
     static boolean skipsRetry(MethodInvocation invocation) {
         return ((ProxyMethodInvocation) invocation).getUserAttribute(ATTRIBUTE) instanceof LeaderOnlyCall earlier

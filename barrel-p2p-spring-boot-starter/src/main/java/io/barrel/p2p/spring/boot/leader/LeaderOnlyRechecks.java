@@ -4,17 +4,20 @@ import io.barrel.p2p.spring.boot.internal.method.RetryableMethods;
 import java.lang.reflect.Method;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.Pointcuts;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.resilience.annotation.ConcurrencyLimit;
 
 /**
  * Places further checks of the leadership in a proxy, at the advice of {@code @Retryable} and
- * {@code @ConcurrencyLimit}, in which a {@link LeaderOnlyCall} may wait. No order of an advisor could say "directly
- * behind", so they are inserted by position.
+ * {@code @ConcurrencyLimit}, in which a {@link LeaderOnlyCall} may wait, and behind that of {@code @Async}. No order of
+ * an advisor could say "directly behind", so they are inserted by position.
  */
 final class LeaderOnlyRechecks {
 
@@ -32,8 +35,17 @@ final class LeaderOnlyRechecks {
             if (mayWait(advisors[i])) {
                 proxy.addAdvisor(i + 1, BEHIND);
                 proxy.addAdvisor(i, BEFORE);
+            } else if (advisors[i] instanceof PointcutAdvisor async
+                    && async.getAdvice() instanceof AsyncExecutionInterceptor) {
+                proxy.addAdvisor(i + 1, repeat((PointcutAdvisor) advisors[0], async));
             }
         }
+    }
+
+    /** The whole first check, because the executing thread also needs the current leadership and its interrupt. */
+    private static Advisor repeat(PointcutAdvisor check, PointcutAdvisor async) {
+        return new DefaultPointcutAdvisor(
+                Pointcuts.intersection(check.getPointcut(), async.getPointcut()), check.getAdvice());
     }
 
     /** By name, because the advice of the limit is a private class, and Spring Retry may be absent. */

@@ -19,7 +19,9 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -41,6 +43,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.task.TaskExecutor;
 import org.springframework.resilience.annotation.ConcurrencyLimit;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
@@ -145,6 +148,28 @@ class LeaderOnlyRecheckTests {
                     .isNull();
             assertThat(tries).hasValue(1);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Enabled.class, AsyncBehindTheCheck.class})
+    void asyncCallRunsOnlyWhileTheNodeStillLeads(Class<?> configuration) {
+        Queue<Runnable> queued = new ArrayDeque<>();
+        node.withUserConfiguration(configuration)
+                .withBean("taskExecutor", TaskExecutor.class, () -> queued::add)
+                .withBean(Exports.class)
+                .run(context -> {
+                    Leadership leadership = elections.lead(ELECTION);
+                    Exports exports = context.getBean(Exports.class);
+                    CompletableFuture<Leadership> first = exports.write();
+                    CompletableFuture<Leadership> second = exports.write();
+
+                    queued.remove().run();
+                    elections.lose(ELECTION);
+                    queued.remove().run();
+
+                    assertThat(first).isCompletedWithValue(leadership);
+                    assertThat(second).isCompletedWithValue(null);
+                });
     }
 
     @ParameterizedTest
@@ -296,6 +321,19 @@ class LeaderOnlyRecheckTests {
     @Configuration(proxyBeanMethods = false)
     @EnableResilientMethods(order = Ordered.LOWEST_PRECEDENCE)
     static class RetryBeforeTheCheck {}
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAsync(order = 0)
+    static class AsyncBehindTheCheck {}
+
+    static class Exports {
+
+        @Async
+        @LeaderOnly(value = ELECTION, maxWait = "0s")
+        CompletableFuture<Leadership> write() {
+            return CompletableFuture.completedFuture(CurrentLeadership.get());
+        }
+    }
 
     interface Payouts {
         Optional<String> pay(Supplier<String> bank);
