@@ -1,14 +1,9 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.internal.base.problem.Problem;
-import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.StarterAnnotations;
-import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -17,31 +12,23 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 
 /**
  * Creates a proxy for each bean with {@link LeaderOnly} methods. The proxy checks the leadership before a transaction
  * begins, and on the thread that runs an {@code @Async} method. {@code @Scheduled} methods are called through it too.
- * The threads that create beans add problems to a concurrent set, which the {@code -problems} pool reads.
  */
 @SuppressWarnings("NullAway.Init") // Spring calls the setters first
-final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
-        implements EnvironmentAware, SmartInitializingSingleton {
+final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor implements EnvironmentAware {
 
     private static final long serialVersionUID = 1L;
 
     private final transient Supplier<LeaderOnlyExecutor> work;
-
-    /** Collected here, because the node may depend on the bean that is being created. */
-    private final transient Set<Problem> problems = ConcurrentHashMap.newKeySet();
 
     private transient ConfigurableBeanFactory beans;
 
@@ -65,12 +52,22 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
         setProxyTargetClass(environment.getProperty("spring.aop.proxy-target-class", Boolean.class, Boolean.TRUE));
     }
 
+    /** Before an init method has run on a node that does not lead. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String beanName) {
+        Class<?> type = AopUtils.getTargetClass(bean);
+        if (isEligible(type)) {
+            methodsOf(beanName, type).keySet().forEach(LifecycleMethods::refuse);
+        }
+        return bean;
+    }
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         Class<?> type = AopUtils.getTargetClass(bean);
         boolean eligible = isEligible(type);
         if (eligible) {
-            check(beanName, type);
+            methodsOf(beanName, type).forEach(LeaderOnlyMethod::of);
         }
         Object processed = super.postProcessAfterInitialization(bean, beanName);
         if (eligible && processed instanceof Advised proxy && beginsWithCheck(proxy)) {
@@ -88,37 +85,12 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
         return StarterAnnotations.mayBeOn(targetClass) && super.isEligible(targetClass);
     }
 
-    private void check(String bean, Class<?> type) {
-        Map<Method, LeaderOnly> methods =
-                MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<@Nullable LeaderOnly>)
-                        method -> AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
-        methods.forEach((method, annotation) -> {
-            AnnotatedMethod annotated = new AnnotatedMethod(beans, bean, type, method, LeaderOnly.class);
-            LeaderOnlyMethod.of(annotated, annotation);
-            if (isInitMethod(type, method)) {
-                problems.add(ProblemCode.CONFIGURATION_IGNORED.warning(
-                        bean + "." + method.getName(),
-                        "The @LeaderOnly method " + annotated.name()
-                                + " runs on every node: Spring calls an init"
-                                + " method such as @PostConstruct without the proxy, and before the node starts.",
-                        "Use @EventListener(ApplicationReadyEvent.class) instead."));
-            }
-        });
-    }
-
-    @Override
-    public void afterSingletonsInstantiated() {
-        beans.getBeanProvider(BarrelP2p.class).forEach(node -> {
-            problems.forEach(node.problems()::raise);
-            // Lazy beans are created later.
-            node.problems().check(problems::stream);
-        });
-    }
-
-    private static boolean isInitMethod(Class<?> type, Method method) {
-        return MergedAnnotations.from(method).isPresent("jakarta.annotation.PostConstruct")
-                || (InitializingBean.class.isAssignableFrom(type)
-                        && method.getName().equals("afterPropertiesSet")
-                        && method.getParameterCount() == 0);
+    private Map<AnnotatedMethod, LeaderOnly> methodsOf(String bean, Class<?> type) {
+        Map<AnnotatedMethod, LeaderOnly> methods = new LinkedHashMap<>();
+        MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<@Nullable LeaderOnly>)
+                        method -> AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class))
+                .forEach((method, annotation) ->
+                        methods.put(new AnnotatedMethod(beans, bean, type, method, LeaderOnly.class), annotation));
+        return methods;
     }
 }

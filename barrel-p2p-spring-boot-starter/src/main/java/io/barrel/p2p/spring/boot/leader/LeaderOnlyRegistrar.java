@@ -35,6 +35,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
     @Override
     protected void found(Map<AnnotatedMethod, LeaderOnly> methods) {
         methods.forEach((method, annotation) -> {
+            LifecycleMethods.refuse(method);
             elections.merge(
                     LeaderOnlyMethod.of(method, annotation).election(),
                     new Candidate(method.name(), annotation.guarantee()),

@@ -8,13 +8,11 @@ import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.internal.method.RetryableMethods;
-import io.barrel.p2p.spring.boot.internal.support.IgnoredConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -41,11 +39,17 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
                     "has exactlyOnce, but is a suspend function, which leaves the thread of its transaction",
                     "Remove suspend: the function is called on a thread that may block.");
         }
+        if (RetryableMethods.repeatsWithinCall(method.targetClass(), method.method()) && !method.bypassesProxy()) {
+            throw method.invalid(
+                    "has exactlyOnce and @Retryable, whose tries share one transaction, so the writes of a failed try"
+                            + " would be committed too",
+                    "Remove @Retryable from the method and its class, and set the attempts and backoff of the job or"
+                            + " reminder: each attempt has its own transaction.");
+        }
         RunRecords records = records(method);
         RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
         Job once = new ExactlyOnceJob(job, records, admission, RunTransaction.of(method, records.dataSource()));
         limit.accept(admission);
-        warnOfRetryable(method);
         return new MethodJob(method, once, admission::publishAdded);
     }
 
@@ -66,18 +70,6 @@ record MethodJob(AnnotatedMethod method, Job delegate, Runnable publishLimit) im
                     "Set " + property + "=true, or remove exactlyOnce.");
         }
         return records;
-    }
-
-    private static void warnOfRetryable(AnnotatedMethod method) {
-        if (RetryableMethods.isRetryable(method.targetClass(), method.method())) {
-            IgnoredConfiguration.report(
-                    method.beanFactory(),
-                    ClassUtils.getQualifiedMethodName(method.method(), method.targetClass()),
-                    method.name() + " has exactlyOnce and @Retryable, whose tries share one transaction, so the"
-                            + " writes of a failed try can be committed too.",
-                    "Remove @Retryable, and set the attempts and backoff of the job or reminder: each attempt has its"
-                            + " own transaction.");
-        }
     }
 
     private static void call(BeanMethod<Occurrence> method, Occurrence occurrence) throws Exception {

@@ -73,7 +73,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener>
             if (method.parameterTypes().contains(NodeId.class)) {
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.");
             }
-            BeanMethod<Occurrence> bound = method.bind(arguments.of(method));
+            BeanMethod<Occurrence> bound = method.bind(arguments.of(method), annotation.exactlyOnce());
             MethodJob job = MethodJob.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
             HandlerOptions options = new TaskAttributes(method).options(annotation);
             Handler other = methods.putIfAbsent(topic, new Handler(bound, job, options, arguments.payloadOf(method)));

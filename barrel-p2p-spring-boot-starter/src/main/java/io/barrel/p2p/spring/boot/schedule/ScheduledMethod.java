@@ -58,7 +58,7 @@ record ScheduledMethod(
                     "Use fixedRate or cron, or remove exactlyOnce.");
         }
         JobOptions options = new TaskAttributes(method).options(annotation);
-        BeanMethod<Occurrence> bound = bind(method);
+        BeanMethod<Occurrence> bound = bind(method, annotation.exactlyOnce());
         return new ScheduledMethod(
                 name,
                 recurrence,
@@ -152,15 +152,15 @@ record ScheduledMethod(
         }
     }
 
-    private static BeanMethod<Occurrence> bind(AnnotatedMethod method) {
+    private static BeanMethod<Occurrence> bind(AnnotatedMethod method, boolean exactlyOnce) {
         List<Type> types = method.parameterTypes();
         if (types.isEmpty()) {
-            return method.bind(List.of());
+            return method.bind(List.of(), exactlyOnce);
         }
         if (!types.equals(List.of(Occurrence.class))) {
             throw method.invalid(
                     "has parameters other than an Occurrence", "Use an Occurrence as the only parameter, or none.");
         }
-        return method.bind(List.of(occurrence -> occurrence));
+        return method.bind(List.of(occurrence -> occurrence), exactlyOnce);
     }
 }

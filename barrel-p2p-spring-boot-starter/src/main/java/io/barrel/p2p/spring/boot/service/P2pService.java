@@ -22,11 +22,12 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Parameter constraints, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a
  * call violates them or cannot be read, or if the method throws, this is logged, and the call fails with
  * {@link io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a bean cannot be a service, startup fails:
- * {@link io.barrel.p2p.spring.boot.method.InvalidMethodException}. Without Jackson, no service is offered.
+ * {@link io.barrel.p2p.spring.boot.method.InvalidMethodException}. Services need Jackson.
  *
- * <p>Aspects and the bean's scope apply; a final method runs without aspects, which is logged at startup. Constraints
- * may be declared on the interface, the class or both. Adding them in the class requires Hibernate Validator and a
- * class without {@code @Validated}. Of several {@code JsonMapper} beans, one must be {@code @Primary}.
+ * <p>Aspects and the bean's scope apply; a final method runs without aspects, so startup fails if it needs one for
+ * security or a transaction. Constraints may be declared on the interface, the class or both. Adding them in the class
+ * requires Hibernate Validator and a class without {@code @Validated}. Of several {@code JsonMapper} beans, one must be
+ * {@code @Primary}.
  *
  * <p>An exception reaches the caller as its own type if the interfaces of both sides declare it, or a superclass that
  * belongs to the application; {@code throws Exception} is not enough. Its message and its public fields and getters

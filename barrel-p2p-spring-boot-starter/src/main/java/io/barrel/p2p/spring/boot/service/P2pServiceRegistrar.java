@@ -28,10 +28,12 @@ import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -119,7 +121,7 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         Class<?> declared = ClassUtils.getUserClass(type);
         P2pService annotation = AnnotatedElementUtils.getMergedAnnotation(declared, P2pService.class);
         if (annotation == null) {
-            warnOfAnnotatedSupertype(bean, declared);
+            refuseAnnotatedSupertype(bean, declared);
             return;
         }
         String owner = "The @P2pService bean '" + bean + "'";
@@ -145,10 +147,10 @@ final class P2pServiceRegistrar extends BeanRegistrar {
     }
 
     /**
-     * Reports a bean whose annotation is only on an interface or abstract class. Ignores clients, which are proxies,
+     * Refuses a bean whose annotation is only on an interface or abstract class. Ignores clients, which are proxies,
      * and a fallback beside the real service.
      */
-    private void warnOfAnnotatedSupertype(String bean, Class<?> type) {
+    private void refuseAnnotatedSupertype(String bean, Class<?> type) {
         Object source = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
                 .get(P2pService.class)
                 .getSource();
@@ -156,12 +158,40 @@ final class P2pServiceRegistrar extends BeanRegistrar {
                 && Modifier.isAbstract(above.getModifiers())
                 && !Proxy.isProxyClass(type)
                 && !isOffered(above)) {
-            IgnoredConfiguration.report(
-                    beans,
-                    bean,
-                    "The bean '" + bean + "' is not offered as a service, because @P2pService is not inherited from "
-                            + above.getSimpleName() + ".",
-                    "Move @P2pService to the bean's class, " + ClassUtils.getShortName(type) + ".");
+            String problem = "The bean '" + bean + "' is not offered as a service, because @P2pService is not"
+                    + " inherited from " + above.getSimpleName();
+            String remedy = "Move @P2pService to the bean's class, " + ClassUtils.getShortName(type)
+                    + ", or remove it if the bean is no service.";
+            if (!mayStandInForClient(type, above)) {
+                throw new InvalidMethodException(problem, remedy, null);
+            }
+            IgnoredConfiguration.report(beans, bean, problem + ".", remedy);
+        }
+    }
+
+    /** Whether a bean may be a test's stub or mock of a client, or may wrap a client. */
+    private static boolean mayStandInForClient(Class<?> type, Class<?> service) {
+        List<ResolvableType> held = new ArrayList<>();
+        ReflectionUtils.doWithFields(type, field -> held.add(ResolvableType.forField(field, type)));
+        return type.isSynthetic()
+                || type.isAnonymousClass()
+                || type.getName().contains("$MockitoMock$")
+                || held.stream()
+                        .flatMap(field ->
+                                Stream.of(field.toClass(), field.getGeneric().toClass()))
+                        .anyMatch(each -> each == service || each == P2pClients.class);
+    }
+
+    @Override
+    protected void scanInParent(String bean, Class<?> type) {
+        Class<?> declared = ClassUtils.getUserClass(type);
+        if (AnnotatedElementUtils.isAnnotated(declared, P2pService.class)
+                && beans.getBeanNamesForType(declared, true, false).length == 0) {
+            throw new InvalidMethodException(
+                    "The @P2pService bean '" + bean + "' cannot be called, because it is in the parent of the context"
+                            + " that has the node",
+                    "Move the bean into that context.",
+                    null);
         }
     }
 

@@ -121,15 +121,13 @@ class SeveralMappersTests {
     }
 
     @Test
-    void serviceThatIsNotOfferedForWantOfAMapperIsNamed(CapturedOutput output) {
+    void serviceWithoutAMapperStopsTheStart() {
         ApplicationContextRunner service = runner.withBean("needy", Service.class);
-        service.run(context -> assertThat(output).doesNotContain("No service is offered"));
+        service.run(context -> assertThat(context).hasNotFailed());
         service.withClassLoader(new FilteredClassLoader(JsonMapper.class))
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(output)
-                .contains(
-                        "No service is offered by [needy]: there is no JsonMapper bean. Add spring-boot-starter-jackson");
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("[needy] cannot be called", "Add spring-boot-starter-jackson"));
     }
 
     @Test

@@ -256,13 +256,6 @@ class LeaderOnlyWaitTests {
         assertThat(warnings(output)).singleElement().asString().contains("the node is not running");
     }
 
-    @Test
-    void initMethodGetsAWarningBecauseItRunsEverywhere(CapturedOutput output) {
-        application(0).withBean(Init.class).run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(warnings(output)).singleElement().asString().contains("Init.prepare", "runs on every node");
-    }
-
     static class Chores {
 
         private final Consumer<String> ran;
@@ -314,12 +307,5 @@ class LeaderOnlyWaitTests {
         void prepare() {
             chores.once();
         }
-    }
-
-    static class Init {
-
-        @PostConstruct
-        @LeaderOnly(ELECTION)
-        void prepare() {}
     }
 }

@@ -7,14 +7,10 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
-import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import io.barrel.p2p.spring.boot.schedule.ReminderListener;
-import io.barrel.p2p.spring.boot.service.P2pClients;
-import io.barrel.p2p.spring.boot.service.P2pService;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -91,72 +87,6 @@ class MethodProblemTests extends ProblemRows {
         endsAfter(
                 "@EnableScheduling",
                 () -> a.sources(Stock.class, Scheduling.class).start());
-    }
-
-    @Component("orders")
-    static class Orders {
-
-        @P2pListener("${topic}")
-        void listen(String order) {}
-
-        @P2pHandler("${topic}")
-        void handle(String order) {}
-
-        @ReminderListener("${topic}")
-        void remind(String order) {}
-    }
-
-    @Row(ProblemCode.CONFIGURATION_IGNORED)
-    void topicHasAWildcard() {
-        Instance a = cluster.add("a").sources(Orders.class).start("topic=c++/#general");
-        absentOn(a);
-
-        a.start("topic=orders.*");
-
-        assertThat(begins("warning", "orders.handle")).contains("exact address 'orders.*'");
-        assertThat(begins("warning", "orders.remind")).contains("exact topic 'orders.*'");
-        assertThat(begins("warning", "orders.listen")).contains("exact topic 'orders.*'");
-        endsAfter("one method for each topic", () -> a.start("topic=orders.placed"));
-    }
-
-    @P2pService("shelf")
-    interface Shelf {
-
-        int count();
-    }
-
-    @Component("shelf")
-    static class PlainShelf implements Shelf {
-
-        @Override
-        public int count() {
-            return 3;
-        }
-    }
-
-    @P2pService("shelf")
-    static class OfferedShelf extends PlainShelf {}
-
-    static class ShelfClient {
-
-        @Bean
-        Shelf client(P2pClients clients) {
-            return clients.client(Shelf.class, "shelf");
-        }
-    }
-
-    @Row(ProblemCode.CONFIGURATION_IGNORED)
-    void serviceIsDeclaredOnTheInterface() {
-        Instance a = cluster.add("a").sources(ShelfClient.class).start();
-        absentOn(a);
-
-        a.sources(PlainShelf.class).start();
-
-        assertThat(begins("warning", "shelf")).contains("not inherited from Shelf");
-        endsAfter(
-                "to the bean's class",
-                () -> a.sources(OfferedShelf.class, PlainShelf.class).start());
-        assertThat(a.node().services().services()).contains("shelf");
     }
 
     static class Trials {

@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,8 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -40,7 +36,6 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
 /** The start of an application with exactlyOnce, and what stops it. */
-@ExtendWith(OutputCaptureExtension.class)
 class ExactlyOnceStartTests {
 
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
@@ -174,13 +169,9 @@ class ExactlyOnceStartTests {
 
     @ParameterizedTest
     @ValueSource(classes = {Retried.class, RetriedByClass.class, RetriedBySpringRetry.class, RetriedJob.class})
-    void retryableDrawsAWarning(Class<?> bean, CapturedOutput output) {
-        withManager(application(bean), "orders")
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(output.getAll().lines().filter(line -> line.contains("@Retryable")))
-                .singleElement(STRING)
-                .contains("WARN", ".remind of bean 'work' has exactlyOnce", "attempts and backoff");
+    void retryableIsRefused(Class<?> bean) {
+        assertRefused(
+                withManager(application(bean), "orders"), ".remind of bean 'work' has exactlyOnce and @Retryable");
     }
 
     static class RetriedElsewhere extends Plain {
@@ -190,11 +181,9 @@ class ExactlyOnceStartTests {
     }
 
     @Test
-    void retryableOnAnotherMethodDrawsNoWarning(CapturedOutput output) {
+    void retryableOnAnotherMethodIsAccepted() {
         withManager(application(RetriedElsewhere.class), "orders")
                 .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(output).doesNotContain("@Retryable");
     }
 
     static class Several {

@@ -27,7 +27,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 @ExtendWith(OutputCaptureExtension.class)
 class FinalMethodTests {
 
-    private static final String WARNING = "cannot be overridden by its proxy";
+    private static final String WARNING = "its proxy cannot intercept it";
 
     private final MockNode mock = new MockNode();
 

@@ -18,6 +18,7 @@ import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.FactoryBean;
@@ -66,6 +67,11 @@ public final class AnnotatedMethod {
         return method.getDeclaringClass().getSimpleName() + "." + method.getName() + " of bean '" + bean + "'";
     }
 
+    /** The name of its bean. */
+    public String beanName() {
+        return bean;
+    }
+
     /** The method as the class of the bean declares it. */
     public Method method() {
         return method;
@@ -84,6 +90,11 @@ public final class AnnotatedMethod {
     /** Whether {@code @Async} runs it on another thread, after the call has returned. */
     public boolean isAsync() {
         return AsyncMethods.isAsync(beans, bean, target, method);
+    }
+
+    /** Whether its bean exists, and has a proxy that cannot intercept it. */
+    public boolean bypassesProxy() {
+        return beans.getSingleton(bean) instanceof Advised proxy && !TargetInvoker.overrides(proxy.getClass(), method);
     }
 
     /** Whether its bean has a proxy with that advice; also works for a bean that is not created yet. */
@@ -148,15 +159,12 @@ public final class AnnotatedMethod {
         }
     }
 
-    /** As {@link #resolve}, for a topic or an address. One that looks like a pattern is valid, but draws a warning. */
+    /** As {@link #resolve}, for a topic or an address. One that looks like a pattern is not valid. */
     public String resolveDestination(String what, String text, Consumer<String> check, String remedy) {
         String destination = resolve(what, text, check, remedy);
         if (WILDCARD.matcher(destination).find()) {
-            IgnoredConfiguration.report(
-                    beans,
-                    bean + "." + method.getName(),
-                    sentence() + " is called only for the exact " + what + " '" + destination
-                            + "', because wildcards are not supported.",
+            throw invalid(
+                    "has the " + what + " '" + destination + "', but wildcards are not supported",
                     "Write one method for each " + what + ", or use one " + what + " for all these payloads.");
         }
         return destination;
@@ -188,28 +196,56 @@ public final class AnnotatedMethod {
      * @throws InvalidMethodException if it cannot be called on threads of the node
      */
     public <M> BeanMethod<M> bind(List<MethodArgument<M>> arguments) {
+        return bind(arguments, false);
+    }
+
+    /**
+     * As {@link #bind(List)}.
+     *
+     * @param inTransaction whether it is called in a transaction, so that it needs no advice that begins one
+     */
+    public <M> BeanMethod<M> bind(List<MethodArgument<M>> arguments, boolean inTransaction) {
         requireScope();
         requireValidAsyncReturnType();
         requireCoroutines();
-        warnOfFinal();
         Method invocable = invocable();
         ReflectionUtils.makeAccessible(invocable);
+        ArgumentValidation validation = ArgumentValidation.of(beans, name(), target, method);
+        MissedAdvice missed = new MissedAdvice(target, method, validation != null, inTransaction);
+        if (missed.hasIgnoredConstraints()) {
+            throw invalid("is static, so it would run without its validation", missed.remedy());
+        }
+        Object singleton = beans.getSingleton(bean);
+        while (singleton instanceof Advised proxy) {
+            requireAdvice(missed, proxy);
+            warnOfOtherAdvice(missed, proxy);
+            singleton = AopProxyUtils.getSingletonTarget(proxy);
+        }
         return new BeanMethod<>(
                 name(),
-                invocable,
+                new TargetInvoker(invocable, proxy -> requireAdvice(missed, proxy)),
                 () -> beans.getBean(bean),
                 arguments,
-                ArgumentValidation.of(beans, name(), target, method));
+                validation);
     }
 
-    private void warnOfFinal() {
-        if (beans.getSingleton(bean) instanceof Advised proxy
-                && !TargetInvoker.overrides(proxy.getClass(), method)
-                && ProxyAdvice.of(proxy, target, method).findAny().isPresent()) {
+    private void requireAdvice(MissedAdvice missed, Advised proxy) {
+        String essential = missed.essential(proxy);
+        if (essential != null) {
+            throw invalid(
+                    "is " + missed.obstacle() + ", so its proxy cannot intercept it, and it would run without "
+                            + essential,
+                    missed.remedy());
+        }
+    }
+
+    private void warnOfOtherAdvice(MissedAdvice missed, Advised proxy) {
+        if (missed.hasOther(proxy)) {
             Problem problem = ProblemCode.CONFIGURATION_IGNORED.warning(
                     bean + "." + method.getName(),
-                    name() + " cannot be overridden by its proxy, so it runs without a transaction or other advice.",
-                    "Make it neither final nor package-private.");
+                    name() + " is " + missed.obstacle()
+                            + ", so its proxy cannot intercept it, and it runs without its aspects.",
+                    missed.remedy());
             IgnoredConfiguration.report(beans, problem.withKeys(Map.of("annotation", annotation.getSimpleName())));
         }
     }

@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +20,7 @@ import org.springframework.core.KotlinDetector;
 public final class BeanMethod<M> {
 
     private final String name;
-    private final Method method;
+    private final TargetInvoker invoker;
     private final Supplier<Object> bean;
     private final List<MethodArgument<M>> arguments;
     private final @Nullable ArgumentValidation validation;
@@ -30,19 +29,19 @@ public final class BeanMethod<M> {
      * Creates a method.
      *
      * @param name its name in log lines
-     * @param method the method, accessible
+     * @param invoker calls the method
      * @param bean provides the bean, at each call because beans may be lazy or have any scope
      * @param arguments provide the values of its parameters
      * @param validation checks the arguments; null if there is no validator
      */
     BeanMethod(
             String name,
-            Method method,
+            TargetInvoker invoker,
             Supplier<Object> bean,
             List<MethodArgument<M>> arguments,
             @Nullable ArgumentValidation validation) {
         this.name = name;
-        this.method = method;
+        this.invoker = invoker;
         this.bean = bean;
         this.arguments = List.copyOf(arguments);
         this.validation = validation;
@@ -69,7 +68,7 @@ public final class BeanMethod<M> {
             if (validation != null) {
                 validation.check(called, values);
             }
-            return TargetInvoker.invoke(method, called, values);
+            return invoker.invoke(called, values);
         } catch (IllegalAccessException | RuntimeException e) {
             throw new InvocationTargetException(e);
         }
@@ -90,7 +89,7 @@ public final class BeanMethod<M> {
             } catch (ExecutionException e) {
                 throw new InvocationTargetException(e.getCause());
             } catch (InterruptedException e) {
-                if (KotlinDetector.isSuspendingFunction(method)) {
+                if (KotlinDetector.isSuspendingFunction(invoker.method())) {
                     ((CoroutineCall) later).cancelAndJoin();
                 }
                 Thread.currentThread().interrupt();

@@ -60,6 +60,11 @@ public abstract class BeanRegistrar
      */
     protected abstract void scan(String bean, Class<?> type);
 
+    /** As {@link #scan}, for a bean of the parent context that no registrar serves. */
+    protected void scanInParent(String bean, Class<?> type) {
+        // A warning names it.
+    }
+
     /** Calls {@link #register} for everything that the beans offer, at each start. */
     protected abstract void registerAll();
 

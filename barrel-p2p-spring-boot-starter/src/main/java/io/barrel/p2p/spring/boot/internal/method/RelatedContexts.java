@@ -39,7 +39,9 @@ final class RelatedContexts {
         ConfigurableListableBeanFactory parent = parentOf(beans);
         if (parent != null
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(parent, registrar.getClass()).length == 0) {
-            for (String bean : new AnnotatedBeans(parent, annotation).names()) {
+            AnnotatedBeans above = new AnnotatedBeans(parent, annotation);
+            above.forEachCandidate(registrar::scanInParent);
+            for (String bean : above.names()) {
                 IgnoredConfiguration.report(
                         beans,
                         bean,

@@ -1,7 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.resilience.annotation.Retryable;
@@ -20,11 +21,31 @@ public final class RetryableMethods {
      * @param method the method as that class declares it
      */
     public static boolean isRetryable(Class<?> target, Method method) {
-        return isAnnotated(method) || isAnnotated(target);
+        return Stream.of(Retryable.class.getName(), OF_SPRING_RETRY)
+                .anyMatch(type -> find(type, target, method).isPresent());
     }
 
-    private static boolean isAnnotated(AnnotatedElement element) {
-        MergedAnnotations annotations = MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY);
-        return annotations.isPresent(Retryable.class) || annotations.isPresent(OF_SPRING_RETRY);
+    /** Whether such an annotation repeats a failed try within the same call, which a stateful retry does not. */
+    public static boolean repeatsWithinCall(Class<?> target, Method method) {
+        MergedAnnotation<?> ofFramework = find(Retryable.class.getName(), target, method);
+        MergedAnnotation<?> ofSpringRetry = find(OF_SPRING_RETRY, target, method);
+        return (ofFramework.isPresent()
+                        && !(has(ofFramework, "maxRetries", 0L) && has(ofFramework, "maxRetriesString", "")))
+                || (ofSpringRetry.isPresent()
+                        && !has(ofSpringRetry, "stateful", true)
+                        && !(has(ofSpringRetry, "maxAttempts", 1) && has(ofSpringRetry, "maxAttemptsExpression", "")));
+    }
+
+    private static boolean has(MergedAnnotation<?> annotation, String attribute, Object value) {
+        return annotation.getValue(attribute).filter(value::equals).isPresent();
+    }
+
+    /** The annotation of a method replaces that of its class. */
+    private static MergedAnnotation<?> find(String type, Class<?> target, Method method) {
+        MergedAnnotation<?> own =
+                MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(type);
+        return own.isPresent()
+                ? own
+                : MergedAnnotations.from(target, SearchStrategy.TYPE_HIERARCHY).get(type);
     }
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.TargetSource;
 import org.springframework.aop.framework.Advised;
@@ -13,25 +14,51 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Calls methods of beans. A method that a proxy cannot override is called on the object behind the proxy, because the
+ * Calls a method of a bean. A method that a proxy cannot override is called on the object behind the proxy, because the
  * proxy's own fields are not initialized. Suspend functions return a future.
+ *
+ * <p>The threads that call a method share its invoker, whose volatile flag ends the checks once a call has passed them.
  */
 public final class TargetInvoker {
 
-    private TargetInvoker() {}
+    private final Method method;
+    private final Consumer<Advised> bypassCheck;
+    private volatile boolean checked;
 
-    /** Calls a method. An exception that it throws is the cause of the {@link InvocationTargetException}. */
-    static @Nullable Object invoke(Method method, Object bean, @Nullable Object[] arguments)
-            throws InvocationTargetException, IllegalAccessException {
+    /**
+     * Creates an invoker.
+     *
+     * @param method the method, accessible
+     * @param bypassCheck throws if the method must not be called past a proxy. The start has not seen the proxies of
+     *     lazy and scoped beans
+     */
+    TargetInvoker(Method method, Consumer<Advised> bypassCheck) {
+        this.method = method;
+        this.bypassCheck = bypassCheck;
+    }
+
+    Method method() {
+        return method;
+    }
+
+    /** Calls the method. An exception that it throws is the cause of the {@link InvocationTargetException}. */
+    @Nullable
+    Object invoke(Object bean, @Nullable Object[] arguments) throws InvocationTargetException, IllegalAccessException {
         if (!(bean instanceof Advised proxy) || overrides(bean.getClass(), method)) {
+            if (!checked) {
+                checked = true;
+            }
             return KotlinDetector.isSuspendingFunction(method)
                     ? new CoroutineCall(method, bean, arguments)
                     : method.invoke(bean, arguments);
         }
+        if (!checked) {
+            bypassCheck.accept(proxy);
+        }
         TargetSource source = proxy.getTargetSource();
         Object target = target(source);
         try {
-            return invoke(method, target, arguments);
+            return invoke(target, arguments);
         } finally {
             release(source, target);
         }
@@ -39,7 +66,10 @@ public final class TargetInvoker {
 
     /** Whether a proxy of the given class overrides a method. */
     static boolean overrides(Class<?> proxy, Method method) {
-        if (Proxy.isProxyClass(proxy) || Modifier.isStatic(method.getModifiers())) {
+        if (Modifier.isStatic(method.getModifiers()) || Modifier.isPrivate(method.getModifiers())) {
+            return false;
+        }
+        if (Proxy.isProxyClass(proxy)) {
             return true;
         }
         // The method of an interface says nothing about its implementation, which may be final.

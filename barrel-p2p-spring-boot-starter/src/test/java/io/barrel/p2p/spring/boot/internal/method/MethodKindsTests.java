@@ -82,7 +82,7 @@ class MethodKindsTests {
                     assertThat(text(mock.services.call("recording", "{\"method\":\"received\",\"arguments\":[]}")))
                             .isEqualTo("[\"hello\"]");
                     assertThat(output)
-                            .contains("WithFinalMethods.on of bean", "runs without a transaction or other advice")
+                            .contains("WithFinalMethods.on of bean", "runs without its aspects")
                             .doesNotContain("Quiet.on");
                 });
     }
