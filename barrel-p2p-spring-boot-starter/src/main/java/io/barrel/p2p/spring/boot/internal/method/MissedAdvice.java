@@ -121,8 +121,12 @@ final class MissedAdvice {
 
     /** By name, because the libraries may be absent. */
     private static boolean isOf(Advice advice, String library) {
-        return Stream.<Class<?>>iterate(advice.getClass(), type -> type != null, Class::getSuperclass)
-                .anyMatch(type -> type.getName().startsWith(library));
+        for (Class<?> type = advice.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().startsWith(library)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the method has rules of security, and each admits everybody. Its own replace those of its class. */

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -60,6 +61,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.resilience.annotation.EnableResilientMethods;
@@ -113,11 +115,9 @@ class StartChecksTests {
     void annotationThatCannotWorkStopsTheStart(Class<?> bean, String method, String cause, String more) {
         application(bean).run(context -> {
             assertThat(context).hasFailed();
-            assertThat(Stream.iterate(context.getStartupFailure(), failure -> failure != null, Throwable::getCause))
-                    .last()
+            assertThat(NestedExceptionUtils.getMostSpecificCause(requireNonNull(context.getStartupFailure())))
                     .isInstanceOf(InvalidMethodException.class)
-                    .asString()
-                    .contains(method, cause, more);
+                    .hasMessageContainingAll(method, cause, more);
         });
         assertThat(calls).hasValue(0);
     }
