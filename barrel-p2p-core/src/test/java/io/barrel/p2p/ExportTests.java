@@ -222,7 +222,7 @@ class ExportTests extends BackupsTest {
                     .isThrownBy(() -> importLines(node, "{\"map\":\"m\",\"key\":\"k\",\"value\":\"1\"}", OVERWRITE))
                     .satisfies(e -> assertThat(e.reason()).isEqualTo(BackupException.Reason.NOT_SYNCHRONIZED));
             assertThatExceptionOfType(BackupException.class).isThrownBy(() -> export(node));
-            assertThat(map(node).size()).isZero();
+            assertThat(node.maps().maps()).isEmpty();
 
             done(map(node).put("only", "here"));
             assertThatExceptionOfType(BackupException.class)

@@ -3,15 +3,20 @@ package io.barrel.p2p;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapFullException;
 import io.barrel.p2p.map.MapListener;
 import io.barrel.p2p.map.MapOptions;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
+import io.barrel.p2p.security.AdmissionPolicy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationHandler;
@@ -19,6 +24,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -28,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,12 +193,71 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void unreadableValueIsHidden() {
+    void unreadableValueFailsItsGetAndIsSkippedBySnapshotsAndListeners() {
         LocalNode node = start("n0");
-        done(node.p2p.maps().map("flags", MapFormat.TEXT, MapFormat.BYTES).put("bad", new byte[] {(byte) 0xFF}));
+        done(flags(node).put("hunter2", "1"));
+        flags(node).listen(new RecordingListener());
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.containsKey("hunter2"));
+
+        done(node.p2p.maps().map("flags", MapFormat.TEXT, MapFormat.BYTES).put("hunter2", new byte[] {(byte) 0xFF}));
         done(flags(node).put("good", "1"));
-        assertThat(flags(node).get("bad")).isEmpty();
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> flags(node).get("hunter2"))
+                .withMessageStartingWith("A value of the map flags cannot be deserialized")
+                .withMessageNotContaining("hunter2");
         assertThat(flags(node).snapshot()).isEqualTo(Map.of("good", "1"));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.containsKey("good"));
+        assertThat(received).as("the listener is told of no removal").containsKey("hunter2");
+    }
+
+    @Test
+    void readsThrowBeforeTheStartAndAfterTheStop() {
+        LocalNode node = node("n0", UnaryOperator.identity());
+        ReplicatedMap<String, String> flags = flags(node);
+        List<ThrowingCallable> reads = List.of(() -> flags.get("beta"), flags::size, flags::snapshot);
+
+        assertThat(reads)
+                .allSatisfy(read -> assertThatIllegalStateException()
+                        .isThrownBy(read)
+                        .withMessageStartingWith("Cannot read the map flags: this node has not started yet"));
+        node.start();
+        assertThat(flags.get("beta")).isEmpty();
+        node.p2p.stop();
+        assertThat(reads)
+                .allSatisfy(read -> assertThatIllegalStateException()
+                        .isThrownBy(read)
+                        .withMessageStartingWith("Cannot read the map flags: this node has stopped"));
+    }
+
+    @Test
+    @Tag("long")
+    void codeThatTheSynchronizationWaitsForReadsWithoutWaiting() {
+        LocalNode seed = start("n0");
+        done(flags(seed).put("beta", "on"));
+        CompletableFuture<ReplicatedMap<String, String>> started = new CompletableFuture<>();
+        DiscoveryBackend backend = new DiscoveryBackend() {
+            @Override
+            public String name() {
+                return "reading";
+            }
+
+            @Override
+            public List<Contact> contacts() {
+                Contact contact =
+                        new Contact(null, seed.p2p.node().orElseThrow().self().address());
+                return started.join().get("closed").isEmpty() ? List.of(contact) : List.of();
+            }
+        };
+        AdmissionPolicy policy = candidate -> started.join().get("closed").isEmpty();
+
+        started.complete(flags(start(
+                "n1",
+                builder -> builder.with(LoopbackGuard.InTest.INSTANCE)
+                        .discovery(List.of(backend))
+                        .admission(List.of(policy)))));
+
+        assertThat(started.join().get("beta")).contains("on");
     }
 
     @Test

@@ -55,7 +55,7 @@ public interface MapFormat<T> {
      * Deserializes an object that any node may have written, also one with another version of the program.
      *
      * @param bytes read-only, from position to limit
-     * @throws Exception if that is not possible: the entry is hidden on this node, and kept
+     * @throws Exception if that is not possible: the entry is kept, and {@link ReplicatedMap#get} throws for it
      */
     T read(ByteBuffer bytes) throws Exception;
 }

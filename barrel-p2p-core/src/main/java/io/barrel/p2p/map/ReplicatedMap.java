@@ -16,7 +16,13 @@ import java.util.concurrent.CompletionStage;
  * <p>Entries whose keys deserialize to equal objects are one entry, even if their bytes differ, as after the class of
  * the keys has gained a field. The last write wins, and {@link #remove} removes all that this node has.
  *
- * <p>Thread-safe; never waits for the network or the disk. Keys and values are never null. Writing methods throw
+ * <p>The reads, {@link #get}, {@link #size} and {@link #snapshot}, throw {@link IllegalStateException} while the node
+ * does not run. Before its first {@linkplain io.barrel.p2p.store.Synchronization synchronization} they wait for that,
+ * for up to 10 s on the node's clock, and then throw it; on a non-blocking thread of Reactor or Netty they throw it at
+ * once. Later reads never wait for other nodes. Neither do those of a {@link MapListener}, an admission policy or a
+ * discovery backend, which see what this node has so far. Writes never block.
+ *
+ * <p>Thread-safe. Keys and values are never null. Writing methods throw
  * {@link IllegalArgumentException} if a key or a value cannot be serialized, or exceeds {@link ReplicatedMaps#MAX_KEY}
  * or {@link ReplicatedMaps#MAX_VALUE} bytes. The put methods also throw it if the map could not read the value back.
  * The returned {@code CompletionStage} completes when the change is on the disk of this node. Replication is
@@ -38,10 +44,11 @@ public interface ReplicatedMap<K, V> {
     String name();
 
     /**
-     * The value of a key as this node knows it, deserialized at each call; empty if there is none, or none that this
-     * program can read. A thread reads its own writes at once, also with {@link #size} and {@link #snapshot}. Until the
-     * node is {@linkplain io.barrel.p2p.store.Synchronization synchronized}, other nodes may have a value that it
-     * lacks.
+     * The value of a key as this node knows it, deserialized at each call; empty if there is none. A thread reads its
+     * own writes at once, also with {@link #size} and {@link #snapshot}.
+     *
+     * @throws IllegalStateException if the key has a value that this program cannot read, or if the node does not run
+     *     or is not synchronized in time
      */
     Optional<V> get(K key);
 
@@ -86,18 +93,25 @@ public interface ReplicatedMap<K, V> {
     /** Removes, in one step, all entries that this node knows and all older ones. */
     CompletionStage<Void> clear();
 
-    /** How many keys have a value. */
+    /**
+     * How many keys have a value, even one that cannot be deserialized.
+     *
+     * @throws IllegalStateException if the node does not run or is not synchronized in time
+     */
     int size();
 
     /**
-     * All keys and values as they are now, without those that this program cannot read. A copy, in no particular order.
+     * All keys and values as they are now. A copy, in no particular order. Entries that this program cannot read are
+     * skipped, and reported as the problem {@code data_unreadable}.
+     *
+     * @throws IllegalStateException if the node does not run or is not synchronized in time
      */
     Map<K, V> snapshot();
 
     /**
      * Calls a listener for every key that has a value, and then for every change, until the subscription is closed. If
      * a key changes several times within a short time, the listener may get only the last change. It stays registered
-     * when the node is restarted.
+     * when the node is restarted. Entries that this program cannot read are skipped, as by {@link #snapshot}.
      */
     Subscription listen(MapListener<K, V> listener);
 

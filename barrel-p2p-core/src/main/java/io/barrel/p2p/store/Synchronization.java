@@ -6,8 +6,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * Whether a node has the maps, reminders and jobs of its cluster. A node is not synchronized after a start, a long GC
  * pause or a time without neighbours, until it has compared itself with another node or found that there is none.
- * Meanwhile it accepts writes and answers reads from what it has, but fires no reminder and starts no job. Thread-safe;
- * only {@link #await} blocks.
+ * Meanwhile it accepts writes, but fires no reminder and starts no job. Reads of {@linkplain
+ * io.barrel.p2p.map.ReplicatedMap maps} wait for the first synchronization only. Thread-safe; only {@link #await}
+ * blocks.
  */
 public interface Synchronization {
 

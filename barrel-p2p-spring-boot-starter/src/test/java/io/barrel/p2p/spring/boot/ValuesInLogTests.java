@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
@@ -221,13 +222,14 @@ class ValuesInLogTests {
         join(node.node().reminders().schedule("orders", "first", unreadable));
         join(maps.map("properties", String.class, String.class).put("shop.limit", SECRET + "property"));
         join(maps.map("orders", String.class, String.class).put("first", order("entry")));
-        assertThat(maps.map("orders", String.class, Order.class).get("first")).isEmpty();
+        assertThatIllegalStateException()
+                .isThrownBy(() -> maps.map("orders", String.class, Order.class).get("first"));
         join(maps.map("numbers", String.class, String.class).put("first", SECRET + "format"));
-        assertThat(node.node()
+        assertThatIllegalStateException()
+                .isThrownBy(() -> node.node()
                         .maps()
                         .map("numbers", MapFormat.TEXT, new Numbers())
-                        .get("first"))
-                .isEmpty();
+                        .get("first"));
     }
 
     private static String order(String path) {

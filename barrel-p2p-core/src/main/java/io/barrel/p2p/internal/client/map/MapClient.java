@@ -66,26 +66,48 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Optional<V> get(K key) {
-        return maps.view(name).flatMap(view -> get(view, keys.of(key)));
+        SerializedKey serialized = keys.of(key);
+        ByteString bytes = current(maps.view(name), serialized);
+        if (bytes == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(values.read(bytes));
+        } catch (Exception e) {
+            maps.unreadable().add(name, bytes, "value", e);
+            throw UnreadableEntries.failure(name, e);
+        }
     }
 
-    private Optional<V> get(MapsView view, SerializedKey key) {
+    /** The value of a key as the calling thread sees it. */
+    private @Nullable ByteString current(MapsView view, SerializedKey key) {
         ByteString writtenForm = pendingForm(key);
         PendingWrites.Write<ByteString> pendingWrite =
                 maps.pending().get(name, writtenForm == null ? key.form() : writtenForm);
         if (pendingWrite != null) {
-            return readValue(pendingWrite.value());
+            return pendingWrite.value();
         }
         ByteString value = stored(view, key);
         if (value == null) {
+            if (view.isOfLaterRelease(name, key.form())) {
+                throw UnreadableEntries.failureOfLaterRelease(name);
+            }
             maps.onMiss(name);
         }
-        return readValue(value);
+        return value;
     }
 
-    /** The value of a key without the writes that are in progress. */
-    Optional<V> read(SerializedKey key) {
-        return maps.running().flatMap(view -> readValue(stored(view, key)));
+    /** Whether a later release has written the value of a key in a form that this one does not know. */
+    boolean isOfLaterRelease(SerializedKey key) {
+        return maps.running()
+                .filter(view -> view.isOfLaterRelease(name, key.form()))
+                .isPresent();
+    }
+
+    /** The value of a key without the writes that are in progress. Never waits. */
+    @Nullable
+    ByteString stored(SerializedKey key) {
+        return maps.running().map(view -> stored(view, key)).orElse(null);
     }
 
     private @Nullable ByteString stored(MapsView view, SerializedKey key) {
@@ -128,7 +150,8 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         return read(key, keys.serializer(), "key");
     }
 
-    private Optional<V> readValue(@Nullable ByteString value) {
+    /** The value for its bytes; empty if there are none, or they cannot be read. */
+    Optional<V> readValue(@Nullable ByteString value) {
         return value == null ? Optional.empty() : read(value, values, "value");
     }
 
@@ -246,12 +269,9 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public int size() {
+        MapsView view = maps.view(name);
         PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
                 maps.pending().snapshot(name);
-        return maps.view(name).map(view -> size(view, pendingWrite)).orElse(0);
-    }
-
-    private int size(MapsView view, PendingWrites.@Nullable Snapshot<ByteString, ByteString> pendingWrite) {
         if (pendingWrite != null && pendingWrite.clear()) {
             return view.size(name, pendingWrite);
         }
@@ -275,21 +295,20 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Map<K, V> snapshot() {
+        MapsView view = maps.view(name);
         Map<K, V> all = new HashMap<>();
         PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
                 maps.pending().snapshot(name);
         Map<ByteString, PendingWrites.Write<ByteString>> written =
                 pendingWrite == null ? Map.of() : pendingWrite.writes();
-        maps.view(name)
-                .filter(view -> pendingWrite == null || !pendingWrite.clear())
-                .ifPresent(view -> {
-                    Set<ByteString> superseded = superseded(view, written.keySet());
-                    for (ByteString key : view.keys(name)) {
-                        if (!written.containsKey(key) && !superseded.contains(key)) {
-                            add(all, key, view.get(name, key));
-                        }
-                    }
-                });
+        if (pendingWrite == null || !pendingWrite.clear()) {
+            Set<ByteString> superseded = superseded(view, written.keySet());
+            for (ByteString key : view.keys(name)) {
+                if (!written.containsKey(key) && !superseded.contains(key)) {
+                    add(all, key, view.get(name, key));
+                }
+            }
+        }
         written.forEach((key, write) -> add(all, key, write.value()));
         return all;
     }

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.map;
 import io.barrel.p2p.internal.base.clock.Backoff;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.CallSite;
+import io.barrel.p2p.internal.base.concurrent.EarlyReads;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -204,7 +205,8 @@ final class MapListenerDispatcher<K, V> {
 
     /** The formats of keys and values are application code, as the listener is. */
     private void notifyOf(ByteString bytes, int stopsBefore) {
-        if (ApplicationCode.run(site, () -> readAndCall(bytes, stopsBefore), failure -> onFailed(bytes, failure))) {
+        if (EarlyReads.allowIn(() -> ApplicationCode.run(
+                site, () -> readAndCall(bytes, stopsBefore), failure -> onFailed(bytes, failure)))) {
             retries.remove(bytes);
         }
     }
@@ -247,13 +249,16 @@ final class MapListenerDispatcher<K, V> {
     }
 
     private void call(ByteString bytes, K key, MapKeys.SerializedKey serialized, int stopsBefore) {
-        V value = map.read(serialized).orElse(null);
+        ByteString stored = map.stored(serialized);
+        V value = map.readValue(stored).orElse(null);
+        // An unreadable value is skipped, because its key was not removed.
+        boolean removed = stored == null && !map.isOfLaterRelease(serialized);
         if (stops != stopsBefore) {
             // A node that has stopped has no values, so the key waits for the next start.
             enqueue(bytes);
-        } else if (value == null) {
+        } else if (removed) {
             listener.removed(key);
-        } else {
+        } else if (value != null) {
             listener.changed(key, value);
         }
     }

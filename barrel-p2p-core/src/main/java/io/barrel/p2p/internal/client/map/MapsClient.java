@@ -50,6 +50,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private final Executor executor;
     private final NotRunning notRunning;
     private final FailureReporter failures;
+    private final ReadGate reads;
     private final DelayScheduler retries = new DelayScheduler("barrel-p2p-map-retries");
     private final MapListeners listeners = new MapListeners();
     private final UnreadableEntries unreadable = new UnreadableEntries();
@@ -75,6 +76,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         this.executor = executor;
         this.notRunning = notRunning;
         this.failures = failures;
+        this.reads = new ReadGate(running, notRunning);
     }
 
     @Override
@@ -106,13 +108,9 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         return node.state(MapsReplica.NAME, MapsReplica.class).view();
     }
 
-    /** As {@link #running}, but logs a read before the node has started, because the map is empty then. */
-    Optional<MapsView> view(String map) {
-        Optional<MapsView> view = running();
-        if (view.isEmpty()) {
-            notRunning.warnIfNotStarted("read the map " + map);
-        }
-        return view;
+    /** As {@link ReadGate#view}. */
+    MapsView view(String map) {
+        return reads.view(map);
     }
 
     /** The writes of each thread that are in progress. */
@@ -125,7 +123,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         return pendingForms;
     }
 
-    /** A key has no value here. Logs it once if the node cannot know yet whether it has one elsewhere. */
+    /** A key has no value here. Logs it once if a read that never waits has come before the synchronization. */
     void onMiss(String map) {
         StateGateway node = running.get().orElse(null);
         if (node != null
@@ -204,6 +202,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         pending.clear();
         pendingForms.clear();
         running.get().ifPresent(node -> {
+            reads.onStarted(node);
             MapsView now = view(node);
             MapsView before = latest;
             latest = now;
@@ -233,6 +232,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     /** The node has stopped. Listeners go on with its next start. */
     @Override
     public void onStopped() {
+        reads.onStopped();
         retries.stop();
     }
 

@@ -21,6 +21,7 @@ final class UnreadableEntries {
 
     private static final int MAX_MAPS = 100;
     private static final String FIX = "Check the key and value types of the map, or overwrite or remove the entry.";
+    private static final String UPGRADE = "Upgrade this node.";
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.map.MapClient");
 
     /** By map, the bytes that failed last; empty once they are gone. */
@@ -32,8 +33,18 @@ final class UnreadableEntries {
             log.atWarn()
                     .setCause(Redaction.of(failure))
                     .addKeyValue("map", map)
-                    .log("A {} of the map {} cannot be deserialized on this node and is hidden. {}", what, map, FIX);
+                    .log("A {} of the map {} cannot be deserialized on this node. {}", what, map, FIX);
         }
+    }
+
+    /** What {@code get} throws. Names neither the key nor the value. */
+    static IllegalStateException failure(String map, Exception cause) {
+        return new IllegalStateException(
+                "A value of the map " + map + " cannot be deserialized on this node. " + FIX, Redaction.of(cause));
+    }
+
+    static IllegalStateException failureOfLaterRelease(String map) {
+        return new IllegalStateException("A value of the map " + map + " was written by a later release. " + UPGRADE);
     }
 
     Stream<Problem> problems(MapsView view) {
@@ -41,10 +52,7 @@ final class UnreadableEntries {
         return latest.entrySet().stream()
                 .filter(map -> map.getValue().isPresent())
                 .map(map -> ProblemCode.DATA_UNREADABLE
-                        .warning(
-                                "map:" + map.getKey(),
-                                "Entries cannot be deserialized on this node and are hidden.",
-                                FIX)
+                        .warning("map:" + map.getKey(), "Entries cannot be deserialized on this node.", FIX)
                         .alreadyLogged());
     }
 
@@ -52,6 +60,6 @@ final class UnreadableEntries {
         return view.maps().stream()
                 .filter(map -> map.hidden() > 0)
                 .map(map -> ProblemCode.DATA_UNREADABLE.warning(
-                        "map:" + map.name(), "Entries of a later release are hidden.", "Upgrade this node."));
+                        "map:" + map.name(), "Entries of a later release are hidden.", UPGRADE));
     }
 }

@@ -6,6 +6,7 @@ import io.barrel.p2p.discovery.DnsDiscovery;
 import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.EarlyReads;
 import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.internal.base.error.ProcessLimit;
 import io.barrel.p2p.internal.base.problem.Problem;
@@ -320,7 +321,8 @@ public final class DiscoveryChain {
             Map<String, String> failed,
             SerializedBackend.BackendCall call) {
         Call key = new Call(backend, operation);
-        if (ApplicationCode.run(() -> backend.invoke(call), failure -> onFailed(key, failure, failed))) {
+        if (EarlyReads.allowIn(
+                () -> ApplicationCode.run(() -> backend.invoke(call), failure -> onFailed(key, failure, failed)))) {
             failures.remove(key);
         }
         // An interrupt was meant for this backend, even if it came too late; the next one has its own time.

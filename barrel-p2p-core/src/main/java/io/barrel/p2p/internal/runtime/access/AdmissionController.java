@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.access;
 
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.EarlyReads;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -120,7 +121,7 @@ public final class AdmissionController {
         }
 
         private boolean ask(AdmissionPolicy policy) {
-            boolean admitted = policy.admits(candidate);
+            boolean admitted = EarlyReads.allowIn(() -> policy.admits(candidate));
             log.atDebug()
                     .addKeyValue("peer", candidate.node())
                     .log("{} {} {}", policy, admitted ? "admits" : "refuses", candidate.node());

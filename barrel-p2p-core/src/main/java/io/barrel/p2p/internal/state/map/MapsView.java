@@ -56,6 +56,12 @@ public final class MapsView {
         return visible == null ? null : visible.value();
     }
 
+    /** Whether a key has a value that this release does not understand. */
+    public boolean isOfLaterRelease(String map, ByteString key) {
+        Content content = maps.get(map);
+        return content != null && content.hidden.contains(key);
+    }
+
     /** Which of these keys was written last; null if none has a value. */
     public @Nullable ByteString latest(String map, List<ByteString> keys) {
         Content content = maps.get(map);

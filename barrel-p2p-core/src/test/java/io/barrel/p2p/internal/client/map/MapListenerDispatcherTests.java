@@ -2,18 +2,23 @@ package io.barrel.p2p.internal.client.map;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.MapEntryCodec;
+import io.barrel.p2p.internal.state.map.MapKey;
 import io.barrel.p2p.internal.state.map.MapNotice;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.map.MapFormat;
@@ -218,6 +223,25 @@ class MapListenerDispatcherTests {
         restarted.restored.complete(null);
         tasks.remove().run();
         assertThat(notified).containsExactly("a");
+    }
+
+    @Test
+    void valueOfALaterReleaseIsNeitherRemovedNorMissing() {
+        Running running = new Running();
+        node = Optional.of(running);
+        ByteString version = ByteString.copyFrom(new byte[8]).concat(ByteString.copyFromUtf8("x@h"));
+        ReplicaEntry unknown = new ReplicaEntry(
+                MapEntryCodec.encode(new MapKey("m", KEYS.get(0))), version, ByteString.copyFromUtf8("no value"));
+        running.replica.handle(new ReplicaInput.Delta(NodeId.of("x@h"), List.of(unknown)), 0);
+
+        listening(Runnable::run).notifyOf(KEYS);
+
+        assertThat(notified).isEmpty();
+        assertThatIllegalStateException()
+                .isThrownBy(() -> maps(Runnable::run)
+                        .map("m", MapFormat.TEXT, MapFormat.TEXT)
+                        .get("a"))
+                .withMessageContaining("later release");
     }
 
     private void execute(Runnable task) {

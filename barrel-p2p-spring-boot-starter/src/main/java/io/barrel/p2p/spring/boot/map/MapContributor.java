@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.map;
 
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.absent;
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.requireSynchronized;
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
@@ -82,6 +83,7 @@ final class MapContributor implements EndpointContributor {
         if (!call.seesData()) {
             return MapsDescriptor.Content.counts(status);
         }
+        requireSynchronized(node);
         // Keys as bytes: the node would index those of another format.
         Map<byte[], ByteBuffer> entries =
                 maps.map(name, MapFormat.BYTES, UNREAD).snapshot();
@@ -102,6 +104,9 @@ final class MapContributor implements EndpointContributor {
                     "Send a JSON object with 'key' and one of 'value', 'valueBase64' and '\"remove\": true'.");
         }
         return whileRunning(node, () -> {
+            if (keepExpiry) {
+                requireSynchronized(node);
+            }
             await(write(name, key, value(name, value, base64), keepExpiry));
             MapsDescriptor.Change change = new MapsDescriptor.Change(name, key, remove ? "removed" : "written");
             audit.record("P2P_MAP_CHANGED", Map.of("map", name, "key", key, "change", change.change()));

@@ -143,7 +143,9 @@ final class Application {
         if (status.setAside() + status.droppedEarly() > 0) {
             return Optional.of(instance + " has set entries aside or dropped them: " + status);
         }
-        return ledger.missingOn(instance, change -> true);
+        return status.hasBeenSynchronized()
+                ? ledger.missingOn(instance, change -> true)
+                : Optional.of(instance + " is not synchronized");
     }
 
     private List<Instance> leaders(String election) {

@@ -94,7 +94,7 @@ class LimitProblemTests extends ProblemRows {
         cluster.join(prices(b).put("tea", "three"));
         absentOn(a);
         ReplicatedMap<String, Integer> numbers = a.bean(P2pMaps.class).map("prices", String.class, Integer.class);
-        assertThat(numbers.get("tea")).isEmpty();
+        assertThatThrownBy(() -> numbers.get("tea")).isInstanceOf(IllegalStateException.class);
         begins("warning", "map:prices");
         endsAfter("overwrite", () -> cluster.join(numbers.put("tea", 3)));
     }

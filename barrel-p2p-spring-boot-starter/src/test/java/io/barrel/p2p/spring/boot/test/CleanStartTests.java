@@ -113,7 +113,9 @@ class CleanStartTests {
 
         assertThatIllegalStateException().isThrownBy(() -> begin(test)).withMessageContaining("isolated");
 
-        assertThat(flags(context).get("kept")).hasValue("1");
+        // The map cannot be read while a seed node is silent.
+        assertThat(context.getBean(BarrelP2p.class).maps().maps())
+                .anyMatch(map -> map.name().equals("flags") && map.entries() == 1);
     }
 
     @Test

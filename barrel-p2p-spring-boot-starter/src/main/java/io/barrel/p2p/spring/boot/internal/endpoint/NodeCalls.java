@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.endpoint;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.store.SyncState;
+import io.barrel.p2p.store.SyncStatus;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -52,6 +53,18 @@ public final class NodeCalls {
         if (state == SyncState.SYNCHRONIZED || state == SyncState.STOPPED) {
             return P2pOperationException.notFound(error, reason);
         }
+        return notSynchronized(state);
+    }
+
+    /** Answers 503 at once where a read of a map would wait for the node's first synchronization. */
+    public static void requireSynchronized(BarrelP2p node) {
+        SyncStatus status = node.synchronization().status();
+        if (!status.hasBeenSynchronized()) {
+            throw notSynchronized(status.state());
+        }
+    }
+
+    private static P2pOperationException notSynchronized(SyncState state) {
         return P2pOperationException.unavailable(
                 "not_synchronized",
                 "This node is not synchronized (" + state.word()

@@ -3,16 +3,15 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
-import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
-import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -37,9 +36,6 @@ public final class ReadinessGate implements DisposableBean {
 
     /** How often a wait checks whether the application is being stopped. */
     private static final Duration STEP = Duration.ofMillis(100);
-
-    /** How long the runners wait if no contact responds. */
-    private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(10);
     private static final Duration ERROR_PERIOD = Duration.ofMinutes(1);
@@ -76,14 +72,18 @@ public final class ReadinessGate implements DisposableBean {
         return usesState;
     }
 
-    /** Returns when the node is synchronized, or no contact has responded for 3 s and there is no database to read. */
-    void beforeRunners(ConfigurableApplicationContext context) {
-        synchronize(context, database == null);
+    /** Returns when the node is synchronized, and these lazy beans have been created. */
+    void beforeRunners(ConfigurableApplicationContext context, List<String> lazyBeans) {
+        if (!lazyBeans.isEmpty()) {
+            usesState = true;
+        }
+        synchronize(context);
+        lazyBeans.forEach(context::getBean);
     }
 
     /** Returns when the node is synchronized and its search has ended. A refusal holds the readiness. */
     void beforeReady(ConfigurableApplicationContext context) {
-        synchronize(context, false);
+        synchronize(context);
         if (context.equals(ownerContext) && awaitSearch().isBlocked()) {
             application.hold();
         }
@@ -103,18 +103,18 @@ public final class ReadinessGate implements DisposableBean {
         watcher.join(10 * STEP.toMillis());
     }
 
-    private void synchronize(ConfigurableApplicationContext context, boolean untilSilence) {
-        if (awaitRestart().isPresent()
-                && !node.synchronization().status().hasBeenSynchronized()
-                && usesState(context)) {
-            awaitSynchronization(context, untilSilence);
+    private void synchronize(ConfigurableApplicationContext context) {
+        if (awaitRestart().isEmpty()) {
+            return;
+        }
+        if (!node.synchronization().status().hasBeenSynchronized() && usesState(context)) {
+            awaitSynchronization(context);
         }
         new ReplicatedStateDetector(context).users().forEach(ReplicatedStateUser::catchUp);
     }
 
-    private void awaitSynchronization(ConfigurableApplicationContext context, boolean untilSilence) {
+    private void awaitSynchronization(ConfigurableApplicationContext context) {
         Duration nextError = Duration.ZERO;
-        boolean mayAbandon = untilSilence;
         for (Duration waited = STEP; ; waited = waited.plus(STEP)) {
             step(context);
             NodeInfo info = awaitRestart()
@@ -124,35 +124,16 @@ public final class ReadinessGate implements DisposableBean {
             if (sync.hasBeenSynchronized()) {
                 return;
             }
-            mayAbandon = mayAbandon && !hasContactResponded(info, sync, waited);
             Optional<String> obstacle = sync.problem().or(() -> obstacle(info));
             if (obstacle.isPresent()) {
                 if (waited.compareTo(nextError) > 0) {
                     nextError = waited.plus(ERROR_PERIOD);
                     syncLog.atError().log("The application does not become ready: {}", obstacle.get());
                 }
-            } else if (mayAbandon && waited.compareTo(SILENCE) >= 0 && !info.catchingUp()) {
-                syncLog.atInfo().log(
-                        "No contact has answered for {} s: ApplicationRunner beans run without the cluster's maps,"
-                                + " reminders and jobs. Startup completes when a peer has sent them, or after"
-                                + " barrel.p2p.claim.arrival-timeout. If other nodes are running, look for the problem"
-                                + " not_joined, which says why they are silent",
-                        SILENCE.toSeconds());
-                return;
             } else if (waited.toMillis() % PROGRESS_PERIOD.toMillis() == 0) {
                 NodeReadiness.log(syncLog, readiness.reasons());
             }
         }
-    }
-
-    /**
-     * Whether a contact has ever responded. A node catches up for 3 s after its first dial, and longer only if
-     * something has arrived, such as the beginning of a handshake that a busy machine is slow to complete.
-     */
-    private static boolean hasContactResponded(NodeInfo info, SyncStatus sync, Duration waited) {
-        return sync.state() != SyncState.WAITING
-                || waited.compareTo(SILENCE.multipliedBy(2)) >= 0
-                || info.state() == NodeState.JOINED;
     }
 
     private Optional<String> obstacle(NodeInfo info) {

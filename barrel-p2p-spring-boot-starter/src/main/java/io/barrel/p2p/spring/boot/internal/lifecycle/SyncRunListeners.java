@@ -15,10 +15,19 @@ final class SyncRunListeners {
     @Order(1)
     static final class BeforeRunners implements SpringApplicationRunListener {
 
+        private final LazyApiUsers lazyBeans = new LazyApiUsers();
+
+        /** Spring Boot adds its post-processor for lazy initialization after this call, so that one runs later. */
+        @Override
+        public void contextPrepared(ConfigurableApplicationContext context) {
+            context.addBeanFactoryPostProcessor(lazyBeans);
+        }
+
         @Override
         public void started(ConfigurableApplicationContext context, @Nullable Duration timeTaken) {
             if (context.isActive()) {
-                context.getBeanProvider(ReadinessGate.class).ifUnique(gate -> gate.beforeRunners(context));
+                context.getBeanProvider(ReadinessGate.class)
+                        .ifUnique(gate -> gate.beforeRunners(context, lazyBeans.in(context.getBeanFactory())));
             }
         }
     }

@@ -57,39 +57,22 @@ class ReadinessGateTests {
 
         assertThat(steps).containsExactly("CORRECT 0", "runner 45", "ready 45", "ACCEPTING_TRAFFIC 45");
         assertThat(output)
-                .contains("not ready. Waiting for the cluster's maps, reminders and jobs. Entries so far: 10 of 40")
-                .doesNotContain("No contact");
+                .contains("not ready. Waiting for the cluster's maps, reminders and jobs. Entries so far: 10 of 40");
     }
 
     @Test
-    void runnersStartAfterThreeSecondsOfSilenceAndReadinessStillWaits(CapturedOutput output) {
+    void runnersWaitWhileNoContactAnswersSoThatTheyCanReadMaps() {
         mock.become(NodeState.JOINING);
         mock.sync.state = SyncState.WAITING;
         at(20, () -> mock.sync.state = SyncState.SYNCHRONIZED);
 
         run(User.class);
 
-        assertThat(steps).containsExactly("CORRECT 0", "runner 3", "ready 20", "ACCEPTING_TRAFFIC 20");
-        assertThat(output.getAll())
-                .containsOnlyOnce("No contact has answered for 3 s")
-                .contains("look for the problem not_joined");
+        assertThat(steps).containsExactly("CORRECT 0", "runner 20", "ready 20", "ACCEPTING_TRAFFIC 20");
     }
 
     @Test
-    void contactWhoseHandshakeIsSlowHasAnswered() {
-        mock.become(NodeState.JOINING);
-        mock.catchingUp = true;
-        mock.sync.state = SyncState.WAITING;
-        at(10, () -> mock.catchingUp = false);
-        at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
-
-        run(User.class);
-
-        assertThat(steps).contains("runner 15");
-    }
-
-    @Test
-    void contactThatRefusesHasAnsweredAndIsNamed(CapturedOutput output) {
+    void contactThatRefusesIsNamed(CapturedOutput output) {
         mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"), false);
         mock.become(NodeState.JOINING);
         mock.sync.state = SyncState.WAITING;
@@ -102,17 +85,6 @@ class ReadinessGateTests {
 
         assertThat(steps).contains("runner 45", "ACCEPTING_TRAFFIC 45");
         assertThat(output.getAll()).containsOnlyOnce("a@h at h:1=it has another cookie");
-    }
-
-    @Test
-    void contactWhoseLinkBreaksHasAnswered() {
-        mock.become(NodeState.ISOLATED);
-        at(1, () -> mock.sync.state = SyncState.WAITING);
-        at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
-
-        run(User.class);
-
-        assertThat(steps).contains("runner 15");
     }
 
     @Test
