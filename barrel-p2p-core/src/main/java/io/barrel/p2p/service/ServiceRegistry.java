@@ -53,8 +53,9 @@ public interface ServiceRegistry {
     /**
      * Calls the instance that {@link #whereis} returns. If that has certainly not handled the call, because it could
      * not be reached, does not offer the service any more or is overloaded, the call is retried on other instances: ten
-     * at most, within the timeout. If this node has just started and knows no instance, it waits until it has learned
-     * what the cluster offers; so does {@link #cast}.
+     * at most, within the timeout. It is also retried if an instance has refused its payload, which does not count
+     * towards the ten. If this node has just started and knows no instance, it waits until it has learned what the
+     * cluster offers; so does {@link #cast}.
      *
      * @return the reply; fails with {@link NoSuchServiceException} or
      *     {@link io.barrel.p2p.messaging.MessagingException}

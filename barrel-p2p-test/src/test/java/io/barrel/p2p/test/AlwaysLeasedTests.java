@@ -183,6 +183,24 @@ class AlwaysLeasedTests {
         return LongStream.range(0, Seeds.count(2));
     }
 
+    @Test
+    void topicMovesToTheNodeThatCanReadAReminder() {
+        begin(1, true);
+        List<Integer> attempts = new ArrayList<>();
+        handler = occurrence -> {
+            attempts.add(occurrence.attempt());
+            if (attempts.size() < 3) {
+                UnreadablePayloadException.refuse(occurrence);
+            }
+            fired.add(occurrence.job());
+        };
+
+        remind(cluster.nodes().get(0), 2);
+        advance(60);
+
+        assertThat(attempts).containsExactly(1, 1, 1);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("seeds")

@@ -91,6 +91,31 @@ class RunFailoverTests {
     }
 
     @Test
+    void remindersThatNodesCannotReadUseNoAttemptWhileAHandlerIsUntried() {
+        have(0, false, UnreadablePayloadException::refuse);
+        have(1, false, occurrence -> done.add(occurrence.job() + " " + occurrence.attempt()));
+        have(2, false, UnreadablePayloadException::refuse);
+
+        remind(20, 1);
+        nodes.advance(3);
+
+        assertThat(done).hasSize(20).doesNotHaveDuplicates().allMatch(run -> run.endsWith(" 1"));
+    }
+
+    @Test
+    void reminderThatNoNodeCanReadUsesOneAttemptARoundAndIsGivenUp() {
+        for (int node = 0; node < 3; node++) {
+            have(node, false, UnreadablePayloadException::refuse);
+        }
+
+        remind(1, 2);
+        nodes.advance(60);
+
+        assertThat(nodes.runs).extracting(run -> run.occurrence.attempt()).containsExactly(1, 1, 1, 2, 2, 2);
+        assertThat(nodes.runs.subList(3, 6)).extracting(run -> run.node).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @Test
     void remindersWaitForAThreadOfTheNodeThatIsNext() {
         have(0, false, THROWS);
         have(1, false, occurrence -> {

@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.client.schedule;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.Throwables;
 import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.messaging.CodedException;
+import io.barrel.p2p.messaging.RemoteErrorException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -51,7 +53,7 @@ final class InterruptibleRun {
                     }
                 },
                 thrown -> failure = thrown);
-        RunResult result = result();
+        RunResult result = result(failure != null && isPayloadRefused(failure));
         if (failure != null && Throwables.original(failure) instanceof RunNotStartedException) {
             // Even if its timeout has passed meanwhile.
             return RunResult.NOT_STARTED;
@@ -73,11 +75,20 @@ final class InterruptibleRun {
         flagged = Thread.interrupted();
     }
 
-    private synchronized RunResult result() {
+    private synchronized RunResult result(boolean payloadRefused) {
         if (interruptResult != null) {
             return interruptResult;
         }
-        return failure != null ? RunResult.failed(failure) : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
+        if (failure == null) {
+            return flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
+        }
+        return payloadRefused ? RunResult.failed(failure).withPayloadRefused() : RunResult.failed(failure);
+    }
+
+    private static boolean isPayloadRefused(Throwable failure) {
+        return Throwables.original(failure) instanceof CodedException coded
+                && ApplicationCode.call(
+                        () -> RemoteErrorException.PAYLOAD_REFUSED.equals(coded.errorCode()), unreadable -> false);
     }
 
     /** Interrupts the work. The first result that is given here is that of the run. */

@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.service.InstanceChoice;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.wire.NodeId;
@@ -38,6 +39,9 @@ final class ServiceCall {
     /** Failures after which no other instance is tried: another one would fail as well, or the call was answered. */
     private static final Set<MessagingFailure> FINAL =
             EnumSet.of(MessagingFailure.TOO_LARGE, MessagingFailure.REMOTE_ERROR, MessagingFailure.STOPPED);
+
+    /** Release 9 also reports a refused payload if the handler has run, and could not read the reply to a request. */
+    private static final String UNREADABLE_REPLY = "the reply cannot be deserialized as ";
 
     private final Messaging messaging;
     private final List<ServiceInstance> untried;
@@ -126,7 +130,13 @@ final class ServiceCall {
         request.whenComplete((reply, failure) -> {
             if (failure == null) {
                 result.complete(reply);
-            } else if (canRetry(failure)) {
+                return;
+            }
+            if (isRefusal(failure)) {
+                // In a rolling update, only the last of many instances may be able to read the call.
+                tries--;
+            }
+            if (canRetry(failure)) {
                 retry();
             } else {
                 result.completeExceptionally(failure);
@@ -147,7 +157,17 @@ final class ServiceCall {
                 && nanos.getAsLong() < deadlineNanos;
     }
 
+    /** Whether an instance could not read the call, and so did nothing. */
+    private static boolean isRefusal(Throwable failure) {
+        return failure instanceof RemoteErrorException remote
+                && remote.isPayloadRefused()
+                && !String.valueOf(remote.getMessage()).contains(UNREADABLE_REPLY);
+    }
+
     private boolean isRetryable(Throwable failure) {
+        if (isRefusal(failure)) {
+            return true;
+        }
         if (failure instanceof MessagingException messagingFailure) {
             return !FINAL.contains(messagingFailure.failure())
                     && (idempotent || !messagingFailure.mayHaveBeenHandled());

@@ -358,7 +358,7 @@ public final class ReminderTopic {
         }
     }
 
-    /** This node cannot read a recurrence, or hangs under the lease. It leaves all reminders to others for a while. */
+    /** This node cannot read a reminder, or hangs under the lease. It leaves all reminders to others for a while. */
     private void resignSeats() {
         String group = NAMES.group(name);
         boolean others = claims.group(group).participants().stream()
@@ -371,6 +371,10 @@ public final class ReminderTopic {
     /** A handler has ended. */
     void onRunEnded(String reminder, long scheduledFor, int attempt, RunResult result) {
         runs.end(reminder, scheduledFor, attempt, result);
+        if (result.payloadRefused() && isLeased()) {
+            // The lease does not follow a single attempt, so another node can only try it with the whole topic.
+            resignSeats();
+        }
         changed.add(reminder);
     }
 

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,29 @@ public final class AttemptFailover {
         return next == null ? ended : assigned(ended, next.node(), ended.notBefore());
     }
 
+    /**
+     * This node cannot read the payload of its running attempt. Returns the state with the same attempt for the next
+     * node that has not tried it; null if there is none, so that the attempt fails.
+     */
+    @Nullable
+    JobState passedOn(String name, JobState running, long wall) {
+        List<NodeId> refusedBy = Stream.concat(running.attempt().refusedBy().stream(), Stream.of(ports.self()))
+                .distinct()
+                .toList();
+        List<NodeId> untried = participants(name).stream()
+                .filter(other -> other.eligible() && !isSuspected(other) && !refusedBy.contains(other.node()))
+                .map(Participant::node)
+                .toList();
+        if (untried.isEmpty() || refusedBy.size() > AttemptState.MAX_REFUSALS) {
+            return null;
+        }
+        NodeId next = untried.stream()
+                .filter(node -> node.compareTo(ports.self()) > 0)
+                .findFirst()
+                .orElse(untried.get(0));
+        return running.requeued(wall).retried(wall + WAIT_MILLIS, AttemptState.assigned(next, wall, refusedBy));
+    }
+
     /** This node cannot begin an attempt that is due. Returns the state with it for another; null if there is none. */
     @Nullable
     JobState reassigned(String name, JobState state, long wall) {
@@ -88,7 +112,9 @@ public final class AttemptFailover {
     }
 
     private static JobState assigned(JobState state, NodeId node, long from) {
-        return state.retried(from + WAIT_MILLIS, AttemptState.assigned(node, from));
+        return state.retried(
+                from + WAIT_MILLIS,
+                AttemptState.assigned(node, from, state.attempt().refusedBy()));
     }
 
     /** Whether the holder of the seat has to wait for an assignee. */

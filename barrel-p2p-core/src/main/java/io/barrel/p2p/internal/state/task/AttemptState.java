@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.task;
 
 import io.barrel.p2p.wire.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,20 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param assignedFor from when on the assignee may begin it, in milliseconds since 1970
  * @param timeoutMillis after how long its node interrupts it; 0 for never
  * @param interrupt whether an operator has asked for that
+ * @param refusedBy the nodes that have passed it on, because they could not read the payload
  */
-public record AttemptState(@Nullable NodeId assignee, long assignedFor, long timeoutMillis, boolean interrupt) {
+public record AttemptState(
+        @Nullable NodeId assignee, long assignedFor, long timeoutMillis, boolean interrupt, List<NodeId> refusedBy) {
 
-    public static final AttemptState NONE = new AttemptState(null, 0, 0, false);
+    public static final AttemptState NONE = new AttemptState(null, 0, 0, false, List.of());
 
-    static AttemptState assigned(NodeId assignee, long from) {
-        return new AttemptState(assignee, from, 0, false);
+    /** How often an attempt is passed on, which bounds the size of the entry. */
+    static final int MAX_REFUSALS = 100;
+
+    static AttemptState assigned(NodeId assignee, long from, List<NodeId> refusedBy) {
+        return new AttemptState(assignee, from, 0, false, refusedBy);
     }
 
-    static AttemptState running(long timeoutMillis) {
-        return new AttemptState(null, 0, timeoutMillis, false);
+    AttemptState running(long newTimeoutMillis) {
+        return new AttemptState(null, 0, newTimeoutMillis, false, refusedBy);
     }
 
     AttemptState interrupted() {
-        return new AttemptState(assignee, assignedFor, timeoutMillis, true);
+        return new AttemptState(assignee, assignedFor, timeoutMillis, true, refusedBy);
     }
 }

@@ -350,7 +350,7 @@ public record JobState(
                 last,
                 failure,
                 control,
-                AttemptState.running(timeoutMillis));
+                attempt.running(timeoutMillis));
     }
 
     /** The node that runs it has taken a new incarnation. */

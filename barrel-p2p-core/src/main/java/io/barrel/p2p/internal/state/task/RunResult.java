@@ -4,8 +4,9 @@ package io.barrel.p2p.internal.state.task;
  * How a run ended.
  *
  * @param error the error; empty if the run did not fail
+ * @param payloadRefused whether it failed because this node cannot read the payload, which another node may
  */
-public record RunResult(Kind kind, String error) {
+public record RunResult(Kind kind, String error, boolean payloadRefused) {
 
     /** The run succeeded. */
     public static final RunResult DONE = new RunResult(Kind.DONE, "");
@@ -40,6 +41,10 @@ public record RunResult(Kind kind, String error) {
         }
     }
 
+    public RunResult(Kind kind, String error) {
+        this(kind, error, false);
+    }
+
     public static RunResult failed(String error) {
         return new RunResult(Kind.FAILED, error);
     }
@@ -56,6 +61,11 @@ public record RunResult(Kind kind, String error) {
             cause = cause.getCause();
         }
         return failed(shorten(error.toString(), MAX_ERROR_LENGTH));
+    }
+
+    /** The same failure, of a run that could not read its payload. */
+    public RunResult withPayloadRefused() {
+        return new RunResult(kind, error, true);
     }
 
     /** Cuts an error to that many characters and an ellipsis. Its root cause keeps up to half of them. */

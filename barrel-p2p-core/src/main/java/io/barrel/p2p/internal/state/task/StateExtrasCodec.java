@@ -37,7 +37,9 @@ final class StateExtrasCodec {
                     .setAssignee(assignee == null ? "" : assignee.value())
                     .setAssignedFor(attempt.assignedFor())
                     .setTimeout(attempt.timeoutMillis())
-                    .setInterrupt(attempt.interrupt()));
+                    .setInterrupt(attempt.interrupt())
+                    .addAllRefusedBy(
+                            attempt.refusedBy().stream().map(NodeId::value).toList()));
         }
     }
 
@@ -70,6 +72,10 @@ final class StateExtrasCodec {
                 attempt.getAssignee().isEmpty() ? null : NodeId.of(attempt.getAssignee()),
                 number(attempt.getAssignedFor()),
                 number(attempt.getTimeout()),
-                attempt.getInterrupt());
+                attempt.getInterrupt(),
+                attempt.getRefusedByList().stream()
+                        .limit(AttemptState.MAX_REFUSALS)
+                        .map(NodeId::of)
+                        .toList());
     }
 }

@@ -211,7 +211,12 @@ public final class TaskRunner {
         } else if (run.isActive()) {
             refresh(name, state);
         } else {
-            complete(name, state.ended(runner(state), run.result(), run.backoff(), wall()));
+            JobState passedOn = run.result().payloadRefused() ? failover.passedOn(name, state, wall()) : null;
+            if (passedOn != null) {
+                table.update(name, passedOn);
+            } else {
+                complete(name, state.ended(runner(state), run.result(), run.backoff(), wall()));
+            }
         }
     }
 

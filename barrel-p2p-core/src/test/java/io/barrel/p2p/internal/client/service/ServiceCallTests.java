@@ -10,6 +10,7 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.MessagingStatus;
+import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.service.InstanceChoice;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.wire.NodeId;
@@ -194,6 +195,30 @@ class ServiceCallTests {
         }
         assertThat(call).isCompletedExceptionally();
         assertThat(messaging.nodes).hasSize(ServiceCall.MAX_TRIES);
+    }
+
+    private static RemoteErrorException refusal(String text) {
+        return new RemoteErrorException(NodeId.of("x@h"), "a", text, RemoteErrorException.PAYLOAD_REFUSED);
+    }
+
+    @Test
+    void callThatInstancesCannotReadGoesToEachOfThemOnce() {
+        int instances = ServiceCall.MAX_TRIES + 5;
+        CompletableFuture<ByteBuffer> call = call(Duration.ofMinutes(1), instances, InstanceChoice.roundRobin(), false);
+        for (int i = 0; i < instances; i++) {
+            assertThat(call).isNotDone();
+            messaging.fail(i, refusal("argument 1 of total is not a Cart"));
+        }
+        assertThat(call).isCompletedExceptionally();
+        assertThat(messaging.nodes).hasSize(instances).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void methodOfTheLastReleaseThatCouldNotReadAReplyIsNotRepeated() {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofMinutes(1));
+        messaging.fail(0, refusal("PayloadException: the reply cannot be deserialized as Cart"));
+        assertThat(call).isCompletedExceptionally();
+        assertThat(messaging.nodes).hasSize(1);
     }
 
     @Test
