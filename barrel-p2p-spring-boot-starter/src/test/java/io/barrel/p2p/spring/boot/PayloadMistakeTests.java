@@ -4,10 +4,12 @@ import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.service.NoSuchServiceException;
+import io.barrel.p2p.spring.boot.listener.P2pListener;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
@@ -19,11 +21,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -49,18 +56,6 @@ class PayloadMistakeTests {
         }
     }
 
-    static class Argument extends Bare {}
-
-    static class Result extends Bare {}
-
-    static class Reply extends Bare {}
-
-    static class ClientArgument extends Bare {}
-
-    static class Broadcast extends Bare {}
-
-    static class Value extends Bare {}
-
     public static class Unreadable {
         public final String id;
 
@@ -78,11 +73,11 @@ class PayloadMistakeTests {
     record Marker() {}
 
     interface Billing {
-        Result bill(Argument argument);
+        Marker bill(Customer customer);
     }
 
     interface Shipping {
-        void ship(ClientArgument argument);
+        int ship(Bare parcel);
     }
 
     interface Pricing {
@@ -93,13 +88,8 @@ class PayloadMistakeTests {
     static class Shop implements Billing {
 
         @Override
-        public Result bill(Argument argument) {
-            return new Result();
-        }
-
-        @P2pHandler("ask")
-        Reply ask() {
-            return new Reply();
+        public Marker bill(Customer customer) {
+            return new Marker();
         }
 
         @ReminderListener("unreadable")
@@ -122,11 +112,6 @@ class PayloadMistakeTests {
     }
 
     static class Clients {
-
-        @Bean
-        Shipping shipping(P2pClients clients) {
-            return clients.client(Shipping.class, "shipping");
-        }
 
         @Bean
         Pricing pricingClient(P2pClients clients) {
@@ -152,16 +137,52 @@ class PayloadMistakeTests {
     }
 
     @Test
-    void signaturesAreCheckedAtTheStart() {
-        assertThat(atStart).containsExactlyInAnyOrder("Argument", "Result", "Reply", "ClientArgument", "Unreadable");
+    void classThatCannotBeCreatedIsReportedAtTheStart() {
+        assertThat(atStart).containsExactly("Unreadable");
+    }
+
+    static class Listening {
+        @P2pListener("news")
+        void on(List<Bare> news) {}
+    }
+
+    static class Reminded {
+        @ReminderListener("due")
+        void on(Bare due) {}
+    }
+
+    static class Replying {
+        @P2pHandler("ask")
+        Bare ask() {
+            return new Bare();
+        }
+    }
+
+    @P2pService("shipping")
+    static class Shipper implements Shipping {
+        @Override
+        public int ship(Bare parcel) {
+            return 1;
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(classes = {Listening.class, Reminded.class, Replying.class, Shipper.class})
+    void methodThatDeclaresAClassThatLosesStateFailsTheStart(Class<?> bean, @TempDir Path data) {
+        assertThatThrownBy(() -> NodeApplication.start(WebApplicationType.NONE, List.of(bean), data)
+                        .close())
+                .hasStackTraceContaining("$Bare is written as {}, and loses the value of its field id")
+                .hasStackTraceContaining("transient");
     }
 
     @Test
-    void otherTypesAreReportedAtTheirFirstUse() {
-        done(app.context.getBean(P2pTemplate.class).publish("news", List.of(new Broadcast().with(Broadcast.class))));
-        app.context.getBean(P2pMaps.class).map("values", String.class, Value.class);
-
-        assertThat(reported()).contains("Broadcast", "Value");
+    void clientMapAndBroadcastRefuseAClassThatLosesState() {
+        Stream.<ThrowingCallable>of(
+                        () -> app.context.getBean(P2pClients.class).client(Shipping.class, "shipping"),
+                        () -> app.context.getBean(P2pMaps.class).map("values", String.class, Bare.class),
+                        () -> app.context.getBean(P2pTemplate.class).publish("news", List.of(new Bare())))
+                .forEach(use -> assertThatThrownBy(use).hasMessageContainingAll("its field id", "transient"));
     }
 
     @Test
@@ -204,7 +225,7 @@ class PayloadMistakeTests {
                 .withMessageNotContaining("pricingClient");
         Billing misspelled = app.context.getBean(P2pClients.class).client(Billing.class, "Biling");
         assertThatExceptionOfType(NoSuchServiceException.class)
-                .isThrownBy(() -> misspelled.bill(new Argument()))
+                .isThrownBy(() -> misspelled.bill(new Customer("a")))
                 .withMessageEndingWith("Similar names: billing");
     }
 

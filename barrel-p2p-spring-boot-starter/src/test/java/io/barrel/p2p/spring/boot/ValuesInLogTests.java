@@ -176,7 +176,7 @@ class ValuesInLogTests {
             writeEntries(node);
             await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(output)
-                            .contains("Read a payload without", "(attempt 1) failed", "The new value of shop.limit"));
+                            .contains("$Color", "(attempt 1) failed", "The new value of shop.limit"));
         }
 
         if (shown) {

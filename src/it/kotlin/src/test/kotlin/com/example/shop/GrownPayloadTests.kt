@@ -21,14 +21,15 @@ class GrownPayloadTests(@Autowired private val reader: PayloadConverter) {
     }
 
     @Test
-    fun `unknown values of enums are null, the default value, or left out`() {
-        assertThat(read("""{"name":"tea","kind":"PALLET","way":"SHIP","kinds":["PALLET","LETTER"]}"""))
-            .isEqualTo(Parcel("tea", 0, null, Way.OTHER, listOf(Kind.LETTER)))
+    fun `an unknown value of an enum is its default value`() {
+        assertThat(read("""{"name":"tea","way":"SHIP"}""")).isEqualTo(Parcel("tea", 0, null, Way.OTHER))
     }
 
     @Test
-    fun `what cannot be null is refused with the reason`() {
-        assertThatThrownBy { read("""{"name":"tea","sure":"PALLET"}""") }.hasMessageContaining("\"PALLET\"")
+    fun `any other unknown value is refused with the reason`() {
+        for (field in listOf(""""kind":"PALLET"""", """"kinds":["PALLET"]""", """"sure":"PALLET"""")) {
+            assertThatThrownBy { read("""{"name":"tea",$field}""") }.hasMessageContaining("\"PALLET\"")
+        }
     }
 
     private fun read(json: String) = reader.convert(ByteBuffer.wrap(json.toByteArray()), Parcel::class.java)

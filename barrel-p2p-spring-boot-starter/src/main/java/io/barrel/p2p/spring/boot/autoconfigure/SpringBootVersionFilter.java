@@ -42,7 +42,7 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
         if (enabled && version != null && version.matches("4\\.0\\.[0-3](-.*)?")) {
             log.atWarn()
                     .log(
-                            "Spring Boot {} is too old for Barrel P2P: reading a payload with unknown enum values or subtypes needs Jackson 3.1, and clearing all caches Spring 7.0.2. Upgrade to Spring Boot 4.0.4 or later",
+                            "Spring Boot {} is too old for Barrel P2P: clearing all caches needs Spring 7.0.2. Upgrade to Spring Boot 4.0.4 or later",
                             version);
         }
     }

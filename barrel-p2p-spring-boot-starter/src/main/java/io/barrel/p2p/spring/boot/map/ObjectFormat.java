@@ -43,7 +43,10 @@ final class ObjectFormat<T> implements VerifyingFormat<T>, CanonicalFormat<T> {
         boolean verbatim = type == String.class || type == byte[].class || type == ByteBuffer.class;
         this.check = !verbatim && converter instanceof JacksonPayloadConverter jackson ? jackson.check() : null;
         if (check != null) {
-            check.declared(type, true);
+            check.refusalOfType(type, true).ifPresent(reason -> {
+                throw new IllegalArgumentException(
+                        "A map of " + type.getTypeName() + " is refused, because " + reason + ".");
+            });
         }
     }
 
@@ -97,7 +100,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T>, CanonicalFormat<T> {
 
     @Override
     public ByteBuffer canonical(ByteBuffer bytes) throws PayloadException {
-        return payloads.unchecked(
+        return payloads.of(
                 converter instanceof JacksonPayloadConverter json ? json.convertSorted(bytes, type) : read(bytes));
     }
 

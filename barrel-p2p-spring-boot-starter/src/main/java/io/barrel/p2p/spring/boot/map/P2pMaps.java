@@ -24,12 +24,11 @@ import org.springframework.core.ParameterizedTypeReference;
  * that is a value in a map of {@code Object} is written as a JSON string, so that it stays text. The options of a map
  * are those of {@code barrel.p2p.map.maps}. Thread-safe.
  *
- * <p><b>Values</b> are read back as their JSON has them. A field that Jackson does not write or cannot set gets its
- * default, and the node reports the problem {@code payload_not_serializable}.
- * A {@code ZonedDateTime} or {@code OffsetDateTime} keeps its instant, in the mapper's time zone. A map of
- * {@code Object} returns JSON's own types: a small {@code Long} as an {@code Integer}, an enum as a {@code String}, a
- * record as a {@code Map}. A value is refused if its type cannot read it, or if it loses state and is written as
- * <code>{}</code> because its class has no JSON property.
+ * <p><b>Values</b> are read back as their JSON has them. A class with a field that Jackson neither writes nor is told
+ * to ignore is refused with {@link IllegalArgumentException}, and so is a value that the type of its map cannot read.
+ * A {@code ZonedDateTime} or {@code OffsetDateTime} keeps its instant and the offset with which it was written. A map
+ * of {@code Object} returns JSON's own types: a small {@code Long} as an {@code Integer}, an enum as a {@code String},
+ * a record as a {@code Map}.
  *
  * <p><b>Keys</b> of type {@code Object} store text unchanged, so {@code "1"} and {@code 1} are one key.
  *

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * {@code @JsonView} on a method has no effect. Default typing covers fields only: a payload that is itself a list, a
  * generic object or an interface is then rejected, or read without its elements.
  *
- * <p>{@code @JsonSetter(nulls = Nulls.AS_EMPTY)} reads a missing list as empty. In Kotlin, an unknown value for a
- * property with a default is rejected unless {@code KotlinFeature.NullIsSameAsDefault} is enabled. Omitted values are
- * logged at debug level under {@code io.barrel.p2p.spring.boot.method}.
+ * <p>{@code @JsonSetter(nulls = Nulls.AS_EMPTY)} reads a missing list as empty. An unknown enum value or subtype, or a
+ * number that does not fit, is a failure, unless an annotation such as {@code @JsonEnumDefaultValue} names a default.
  */
 @FunctionalInterface
 public interface PayloadConverter {

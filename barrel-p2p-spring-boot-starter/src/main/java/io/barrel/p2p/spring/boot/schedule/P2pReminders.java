@@ -67,9 +67,8 @@ public final class P2pReminders {
      * reminder in {@link #find}, {@link #list} and {@link #fireNow}.
      *
      * @param payload what the listener receives; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
-     * @throws IllegalArgumentException if it cannot be serialized, is too large, has state but is written as
-     *     <code>{}</code>, or cannot be read by the listener that this application has for the topic. A payload that
-     *     loses only some fields is scheduled, and reported as the problem {@code payload_not_serializable}
+     * @throws IllegalArgumentException if it cannot be serialized, is too large, is of a class that loses a field in
+     *     JSON, or cannot be read by the listener that this application has for the topic
      */
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object payload) {
         return reminders.schedule(topic, name, withPayload(topic, reminder, payload));
@@ -93,16 +92,17 @@ public final class P2pReminders {
     }
 
     private Reminder withPayload(String topic, Reminder reminder, @Nullable Object payload) {
-        ByteBuffer bytes = payloads.unchecked(payload);
+        ByteBuffer bytes = payloads.of(payload);
         Reminder complete = reminder.payload(RawPayload.bytes(bytes.duplicate()));
         ConvertedPayload listener = listeners.apply(topic).orElse(null);
         String refusal = "The reminder of the topic " + topic + " is refused, because ";
+        if (check != null && payload != null) {
+            check.refusalOfStored(payload).ifPresent(loss -> {
+                throw new IllegalArgumentException(refusal + loss);
+            });
+        }
         try {
-            if (check != null && payload != null) {
-                check.refusalOfReminder(payload, bytes, listener).ifPresent(loss -> {
-                    throw new IllegalArgumentException(refusal + loss);
-                });
-            } else if (listener != null) {
+            if (listener != null) {
                 listener.of(bytes.asReadOnlyBuffer());
             }
         } catch (PayloadException e) {

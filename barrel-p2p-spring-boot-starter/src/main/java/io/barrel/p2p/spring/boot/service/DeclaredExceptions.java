@@ -111,7 +111,7 @@ final class DeclaredExceptions {
         }
         Map<String, ByteBuffer> properties = new LinkedHashMap<>();
         for (ExceptionProperty property : ExceptionProperty.of(failure.getClass())) {
-            properties.putIfAbsent(property.name(), values.write(property.of(failure), property.type()));
+            properties.putIfAbsent(property.name(), values.writePart(property.of(failure), property.type()));
         }
         return new ExceptionEnvelope(
                         types,

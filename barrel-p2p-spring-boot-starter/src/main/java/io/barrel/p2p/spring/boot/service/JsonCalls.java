@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,10 +31,11 @@ final class JsonCalls {
         this.values = new JacksonPayloadConverter(mapper, beans);
     }
 
-    /** Reports the types of a method that do not survive JSON, for the node that offers it or for a caller. */
+    /** Refuses or reports the types of a method that do not survive JSON, where it is offered or called. */
     void check(ServiceMethod method, boolean offered) {
-        method.parameters().forEach(parameter -> values.check().declared(parameter, offered));
-        values.check().declared(method.returned().type(), !offered);
+        String owner = "The service method " + ClassUtils.getQualifiedMethodName(method.method());
+        method.parameters().forEach(parameter -> values.check().require(owner, parameter, offered));
+        values.check().require(owner, method.returned().type(), !offered);
         exceptions(method).check();
     }
 
@@ -42,7 +44,7 @@ final class JsonCalls {
         List<ByteBuffer> written = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             try {
-                written.add(values.send(arguments[i], method.parameters().get(i)));
+                written.add(values.write(arguments[i], method.parameters().get(i)));
             } catch (RuntimeException e) {
                 throw redacted(e);
             }
@@ -63,7 +65,7 @@ final class JsonCalls {
 
     /** Writes the result of a method. Throws a {@code JacksonException} if it cannot be written. */
     ByteBuffer result(@Nullable Object value, Type type) {
-        return values.send(value, type);
+        return values.write(value, type);
     }
 
     /** The exceptions that a method declares. */

@@ -59,27 +59,28 @@ class GrowPayloadsPageTests {
                 Row.of("rename a field", new Named("tea"), new Item(null)),
                 Row.of("rename a field", plain, new Named(null)),
                 Row.of("rename a field", plain, new Aliased("tea")),
+                Row.refused(
+                        "add an enum value",
+                        new NewSizes(NewSize.SMALL, NewSize.SMALL, List.of(NewSize.HUGE), Map.of()),
+                        Sizes.class),
                 Row.of(
                         "add an enum value",
-                        new NewSizes(
-                                NewSize.HUGE,
-                                NewSize.HUGE,
-                                List.of(NewSize.HUGE, NewSize.SMALL),
-                                Map.of(NewSize.HUGE, 1)),
-                        new Sizes(null, SizeOrOther.OTHER, Set.of(Size.SMALL), Map.of())),
+                        new NewSizes(NewSize.SMALL, NewSize.HUGE, List.of(), Map.of()),
+                        new Sizes(Size.SMALL, SizeOrOther.OTHER, Set.of(), Map.of())),
                 Row.of(
                         "add an enum value",
                         new Sizes(Size.SMALL, SizeOrOther.SMALL, Set.of(Size.SMALL), Map.of(Size.SMALL, 1)),
                         new NewSizes(NewSize.SMALL, NewSize.SMALL, List.of(NewSize.SMALL), Map.of(NewSize.SMALL, 1))),
-                Row.of(
+                Row.refused(
                         "add a `@JsonTypeInfo` subtype",
-                        new NewPaid(new Cheque(1), List.of(new Cheque(1), new NewCard(7))),
-                        new Paid(null, List.of(new Card(7)))),
+                        new NewPaid(new NewCard(7), List.of(new Cheque(1), new NewCard(7))),
+                        Paid.class),
                 Row.of(
                         "add a `@JsonTypeInfo` subtype",
                         new Paid(new Card(7), List.of(new Card(7))),
                         new NewPaid(new NewCard(7), List.of(new NewCard(7)))),
-                Row.of("allow decimals", new Decimal(2.5), new Whole(2)),
+                Row.refused("allow decimals", new Decimal(2.5), Whole.class),
+                Row.of("allow decimals", new Decimal(2), new Whole(2)),
                 Row.of("allow decimals", new Whole(2), new Decimal(2)),
                 Row.refused("widen a number", new Large(3_000_000_000L), Whole.class),
                 Row.of("widen a number", new Large(3), new Whole(3)),

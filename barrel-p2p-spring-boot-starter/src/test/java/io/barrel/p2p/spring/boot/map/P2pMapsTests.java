@@ -187,10 +187,10 @@ class P2pMapsTests {
 
     @Test
     void classWithoutAUsableConstructorOrWithoutGettersIsRefused() {
-        Limit limit = new Limit();
-        limit.max = SECRET;
         refused(() -> maps.map("money", String.class, Money.class).put("k", new Money(SECRET, 2)), "@JsonCreator");
-        refused(() -> maps.map("limits", String.class, Limit.class).put("k", limit), "$Limit is written as {}");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> maps.map("limits", String.class, Limit.class))
+                .withMessageContaining("$Limit is written as {}");
     }
 
     @Test
@@ -226,9 +226,7 @@ class P2pMapsTests {
         done(pets.put("a", List.of(new Dog())));
         done(pets.put("b", List.of(new Dog())));
         assertThat(pets.get("a").orElseThrow()).singleElement().isExactlyInstanceOf(Animal.class);
-        assertThat(output)
-                .containsOnlyOnce("$Dog loses the value of its field breed")
-                .doesNotContain(SECRET);
+        assertThat(output).containsOnlyOnce("$Dog is read as a").doesNotContain(SECRET);
     }
 
     @Test

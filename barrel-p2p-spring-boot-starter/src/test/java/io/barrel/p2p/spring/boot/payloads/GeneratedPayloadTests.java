@@ -4,15 +4,16 @@ import static io.barrel.p2p.spring.boot.payloads.GeneratedSource.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import io.barrel.p2p.spring.boot.service.P2pClients;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,10 +38,11 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.util.ClassUtils;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -53,7 +55,6 @@ import tools.jackson.databind.json.JsonMapper;
 @ValueSource(ints = {100, 200, 300, 400})
 class GeneratedPayloadTests {
 
-    private static final int CALLS = 3;
     private static final JsonMapper PLAIN = new JsonMapper();
 
     private static List<PayloadClass> classes;
@@ -78,16 +79,46 @@ class GeneratedPayloadTests {
         classes = IntStream.range(batch, batch + 100)
                 .mapToObj(i -> PayloadClass.random("P" + i, random))
                 .toList();
+        String sources = classes.stream().map(PayloadClass::source).collect(Collectors.joining());
+        try (URLClassLoader alone = GeneratedSource.compile(directory, sources)) {
+            List<PayloadClass> accepted = new ArrayList<>();
+            for (PayloadClass generated : classes) {
+                if (!isRefused(generated, alone.loadClass("shop.App").getMethod(generated.name()))) {
+                    accepted.add(generated);
+                }
+            }
+            assertThat(accepted).isNotEmpty().hasSizeLessThan(classes.size());
+            classes = accepted;
+        }
         String receiver = " public void NAME(TYPE payload) { RECEIVED.add(payload); }";
         loader = GeneratedSource.compile(
                 directory,
-                classes.stream().map(PayloadClass::source).collect(Collectors.joining())
-                        + "public static class BROADCAST" + body("@P2pListener(topic = \"NAME\")" + receiver)
+                sources + "public static class BROADCAST" + body("@P2pListener(topic = \"NAME\")" + receiver)
                         + "public static class MESSAGE" + body("@P2pHandler(\"NAME\")" + receiver)
                         + "public static class REMINDER" + body("@ReminderListener(topic = \"NAME\")" + receiver)
                         + "public interface Desk" + body("void NAME(TYPE payload);")
                         + "@P2pService(\"desk\") public static class SERVICE implements Desk" + body(receiver)
                         + "public static class MAP {}");
+    }
+
+    /** A class is refused, where it is declared and where it is written, exactly if its JSON lacks its state. */
+    private static boolean isRefused(PayloadClass generated, Method factory) throws Exception {
+        JacksonPayloadConverter json = new JacksonPayloadConverter(PLAIN, new StaticListableBeanFactory());
+        Type type = factory.getGenericReturnType();
+        Object payload = factory.invoke(null);
+        boolean refused = json.check().refusalOfType(type, true).isPresent();
+        boolean written = PLAIN.writeValueAsString(payload).matches(".*\"(state|other)\":.*");
+
+        assertThat(catchThrowable(() -> json.write(payload, type)) != null)
+                .as(generated.source())
+                .isEqualTo(refused);
+        // Jackson also leaves out a null if it is told so.
+        if (written || !generated.source().contains("NON_NULL")) {
+            assertThat(refused)
+                    .as(generated.source())
+                    .isEqualTo(!written && !generated.source().contains(" ignored"));
+        }
+        return refused;
     }
 
     @AfterParameterizedClassInvocation
@@ -103,7 +134,7 @@ class GeneratedPayloadTests {
 
     @ParameterizedTest
     @EnumSource
-    void payloadArrivesWholeWithoutAWarningOrIsNamed(Feature feature, @TempDir Path data) throws Exception {
+    void payloadThatJacksonRestoresArrivesWholeWithoutAWarning(Feature feature, @TempDir Path data) throws Exception {
         ClassLoader former = ClassUtils.overrideThreadContextClassLoader(loader);
         try (NodeApplication app = NodeApplication.start(
                 WebApplicationType.NONE, List.of(loader.loadClass("shop.App$" + feature)), data)) {
@@ -111,64 +142,32 @@ class GeneratedPayloadTests {
                     ? app.context.getBean(P2pClients.class).client(loader.loadClass("shop.App$Desk"), "desk")
                     : app;
             SoftAssertions softly = new SoftAssertions();
-            List<Outcome> all = new ArrayList<>();
             for (PayloadClass generated : classes) {
-                all.add(judge(generated, feature, app, desk, softly));
+                judge(generated, feature, app, desk, softly);
             }
             softly.assertAll();
-            assertThat(all).contains(Outcome.WHOLE, Outcome.CHANGED);
         } finally {
             Thread.currentThread().setContextClassLoader(former);
         }
     }
 
-    enum Outcome {
-        WHOLE,
-        CHANGED,
-        REFUSED
-    }
-
-    private static Outcome judge(
+    private static void judge(
             PayloadClass generated, Feature feature, NodeApplication app, Object desk, SoftAssertions softly)
             throws Exception {
         Method factory = loader.loadClass("shop.App").getMethod(generated.name());
-        List<Outcome> outcomes = new ArrayList<>();
-        // The first payload is older than a millisecond, so that a field which the clock initializes differs.
-        Object first = factory.invoke(null);
-        long created = System.currentTimeMillis();
-        while (System.currentTimeMillis() == created) {
-            Thread.onSpinWait();
+        Object sent = factory.invoke(null);
+        Object received = send(feature, app, desk, factory, sent);
+        JavaType type = PLAIN.constructType(factory.getGenericReturnType());
+        // A final field may have its value only by chance, from its initializer.
+        boolean restored = isWhole(sent, PLAIN.readValue(PLAIN.writeValueAsBytes(sent), type))
+                && (!generated.source().contains(" final ")
+                        || generated.source().contains("@JsonCreator"));
+        if (restored) {
+            softly.assertThat(isWhole(sent, received)).as(generated.source()).isTrue();
+            softly.assertThat(app.node().problems().snapshot())
+                    .as(generated.source())
+                    .noneMatch(problem -> problem.cause().contains("App$" + generated.name()));
         }
-        for (int call = 0; call < CALLS; call++) {
-            Object sent = call == 0 ? first : factory.invoke(null);
-            try {
-                outcomes.add(isWhole(sent, send(feature, app, desk, factory, sent)) ? Outcome.WHOLE : Outcome.CHANGED);
-            } catch (IllegalArgumentException refusal) {
-                outcomes.add(Outcome.REFUSED);
-            }
-        }
-        Outcome outcome = outcomes.get(0);
-        LoggerFactory.getLogger(GeneratedPayloadTests.class).info("{} {} {}", feature, generated.name(), outcome);
-
-        boolean empty = PLAIN.writeValueAsString(first).equals("{}");
-        boolean refuses = (feature == Feature.MAP || feature == Feature.REMINDER)
-                && empty
-                && !isWhole(first, PLAIN.readValue("{}", first.getClass()));
-        softly.assertThat(outcomes)
-                .as(generated.source())
-                .filteredOn(Outcome.REFUSED::equals)
-                .hasSize(refuses ? CALLS : 0);
-        List<String> warnings = app.node().problems().snapshot().stream()
-                .map(Problem::cause)
-                .filter(cause -> cause.contains("App$" + generated.name()))
-                .toList();
-        if (outcome == Outcome.WHOLE) {
-            // A class without properties is named at the start, even if this object has only its initial values.
-            softly.assertThat(warnings).as(generated.source()).allMatch(cause -> cause.contains("is written as {}"));
-        } else {
-            softly.assertThat(warnings).as(generated.source()).anyMatch(cause -> cause.contains("field state"));
-        }
-        return outcome;
     }
 
     /** Returns what the receiver got. */

@@ -1,28 +1,22 @@
 package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
-import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** The problems of methods that never run, or never get their payloads. */
 class MethodProblemTests extends ProblemRows {
 
-    static class Price {
-        int cents;
-    }
+    interface Price {}
 
     record RecordPrice(int cents) {}
 
@@ -37,33 +31,14 @@ class MethodProblemTests extends ProblemRows {
     }
 
     @Row(ProblemCode.PAYLOAD_NOT_SERIALIZABLE)
-    void listenerTakesAClassWithoutGetters() {
+    void listenerTakesAnInterfaceWithoutTypeInformation() {
         Instance a = cluster.start("a");
         absentOn(a);
 
         a.sources(Prices.class).start();
 
-        assertThat(begins("warning", Price.class.getName())).contains("is written as {}");
-        endsAfter("make it a record", () -> a.sources(RecordPrices.class).start());
-    }
-
-    @Row(ProblemCode.PAYLOAD_NOT_SERIALIZABLE)
-    void reminderThatLosesStateIsRefusedBeforeItEntersTheOutbox() {
-        Instance a = cluster.add("a").database(cluster.newDatabase()).start();
-        absentOn(a);
-        Price price = new Price();
-        price.cents = 250;
-        P2pReminders reminders = a.bean(P2pReminders.class);
-
-        new TransactionTemplate(a.bean(DataSourceTransactionManager.class))
-                .executeWithoutResult(committed -> assertThatIllegalArgumentException()
-                        .isThrownBy(() ->
-                                reminders.scheduleAfterCommit("prices", "tea", Reminder.in(Duration.ofDays(1)), price))
-                        .withMessageContaining("is refused, because " + Price.class.getName()));
-
-        begins("warning", Price.class.getName());
-        assertThat(reminders.list("prices")).isEmpty();
-        endsAfter("make it a record", a::start);
+        assertThat(begins("warning", Price.class.getName())).contains("without type information");
+        endsAfter("declare a concrete type", () -> a.sources(RecordPrices.class).start());
     }
 
     @Component("stock")

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.json.JsonReadFeature;
@@ -178,10 +179,11 @@ class MapperSettingsTests {
 
         assertThat(converter.convert(UTF_8.encode("{\"item\":\"tea\",\"origin\":{\"country\":\"in\"}}"), Parcel.class))
                 .isEqualTo(new Parcel("tea", 0, null, null, null));
-        assertThat(converter.convert(UTF_8.encode("""
-                        {"item":"tea","size":"HUGE","sizes":["HUGE","SMALL"],"payments":[{"type":"cash"},{"type":"card","number":7}]}
-                        """), Parcel.class))
-                .isEqualTo(new Parcel("tea", 0, null, List.of(Size.SMALL), List.of(new Card(7))));
+        assertThatExceptionOfType(JacksonException.class)
+                .isThrownBy(() -> converter.convert(UTF_8.encode("{\"sizes\":[\"HUGE\",\"SMALL\"]}"), Parcel.class));
+        assertThatExceptionOfType(JacksonException.class)
+                .isThrownBy(
+                        () -> converter.convert(UTF_8.encode("{\"payments\":[{\"type\":\"cash\"}]}"), Parcel.class));
     }
 
     @Test

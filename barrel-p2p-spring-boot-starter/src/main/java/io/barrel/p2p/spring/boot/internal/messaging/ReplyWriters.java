@@ -68,8 +68,7 @@ final class ReplyWriters {
                             + " define a PayloadWriter bean, or return void, byte[], ByteBuffer or String.");
         }
         if (present instanceof JacksonPayloadConverter json) {
-            json.check().declared(type, false);
-            return ReplyWriter.redacting(value -> json.send(value, type));
+            json.check().require(method.sentence(), type, false);
         }
         return ReplyWriter.redacting(value -> present.write(value, type));
     }

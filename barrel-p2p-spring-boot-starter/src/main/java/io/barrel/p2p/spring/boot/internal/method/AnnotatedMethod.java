@@ -180,7 +180,8 @@ public final class AnnotatedMethod {
         return invalid(problem, remedy, null);
     }
 
-    private String sentence() {
+    /** Names it at the beginning of a sentence. */
+    public String sentence() {
         return "The @" + annotation.getSimpleName() + " method " + name();
     }
 

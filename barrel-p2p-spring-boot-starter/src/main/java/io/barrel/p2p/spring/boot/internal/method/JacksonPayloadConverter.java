@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import com.fasterxml.jackson.annotation.Nulls;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.lang.reflect.Type;
@@ -13,16 +14,18 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes payloads as JSON, with a mapper's settings. Payloads may come from another release of the
- * application, so some differences are never an error, whatever the settings: unknown members are ignored, missing ones
- * are null, zero or false, and unknown enum values and subtypes are null, or left out of arrays, collections and maps.
+ * application, so these rules hold whatever the settings: unknown members are ignored, and missing ones are null, zero
+ * or false. An unknown enum value or subtype, a number that does not fit, and a class that loses state are errors.
  *
  * <p>Any thread may call it, and its readers and writers are in concurrent maps.
  */
@@ -30,7 +33,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
 
     private final JsonMapper mapper;
     private final SingletonSupplier<JsonMapper> readingMapper;
-    private final SingletonSupplier<JsonMapper> lenientMapper;
+    private final SingletonSupplier<JsonMapper> sortingMapper;
+    private final SingletonSupplier<JsonMapper> partMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
     private final Map<Type, JsonPayloadReader> sortingReaders = new ConcurrentHashMap<>();
@@ -42,9 +46,20 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     public JacksonPayloadConverter(JsonMapper mapper, BeanFactory beans) {
         this.check = new PayloadCheck(this, mapper, beans);
         this.mapper = mapper;
-        this.readingMapper = SingletonSupplier.of(() -> OrderedSets.readBy(mapper));
-        this.lenientMapper = SingletonSupplier.of(() -> UnknownValues.leftOutBy(readingMapper.obtain()));
-        this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(mapper));
+        this.readingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
+                .addModule(OrderedSets.of(mapper))
+                .build());
+        this.sortingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
+                .addModule(SortedSets.of(mapper))
+                .build());
+        this.partMapper = SingletonSupplier.of(() -> readingMapper
+                .obtain()
+                .rebuild()
+                .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .disable(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
+                .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.SKIP))
+                .build());
+        this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(check.refusingMapper()));
     }
 
     /** The check of the types that this converter writes and reads. */
@@ -58,7 +73,8 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         try {
             return readers.computeIfAbsent(readings.get(0), this::reader).read(payload);
         } catch (DatabindException e) {
-            if (readings.size() == 1) {
+            // A map must not take the place of a subtype that is unknown here.
+            if (readings.size() == 1 || (readings.get(0).equals(type) && !(e instanceof InvalidDefinitionException))) {
                 throw e;
             }
             try {
@@ -93,15 +109,16 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
                 .isPresent();
     }
 
-    /** As {@link #convert}, for one of several values: null where {@code convert} would refuse an unknown value. */
+    /**
+     * Reads a property of an exception. Its call has failed in any case, and the caller should still get the declared
+     * class, so an unknown enum value or subtype is null here, or left out of a collection.
+     */
     public @Nullable Object convertPart(ByteBuffer part, Type type) {
-        return readers.computeIfAbsent(type, this::reader).readPart(part);
-    }
-
-    /** As {@link #convert}, but an unknown enum value or subtype is an error. */
-    @Nullable
-    Object convertStrictly(ByteBuffer payload, Type type) {
-        return readers.computeIfAbsent(type, this::reader).readStrictly(payload);
+        try {
+            return readers.computeIfAbsent(type, this::reader).read(part);
+        } catch (DatabindException e) {
+            return new JsonPayloadReader(partMapper.obtain(), mapper.constructType(type)).read(part);
+        }
     }
 
     /** As {@link #convert}, but the elements of each set are sorted. For the keys of maps, which have no wildcards. */
@@ -110,12 +127,11 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private JsonPayloadReader sortingReader(Type type) {
-        JsonMapper sorting = SortedSets.readBy(mapper);
-        return new JsonPayloadReader(sorting, () -> UnknownValues.leftOutBy(sorting), mapper.constructType(type));
+        return new JsonPayloadReader(sortingMapper.obtain(), mapper.constructType(type));
     }
 
     private JsonPayloadReader reader(Type type) {
-        return new JsonPayloadReader(readingMapper.obtain(), lenientMapper, mapper.constructType(type));
+        return new JsonPayloadReader(readingMapper.obtain(), mapper.constructType(type));
     }
 
     /**
@@ -124,25 +140,23 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
      */
     @Override
     public ByteBuffer write(@Nullable Object value, Type type) {
-        Type written = value == null || isContainer(type) ? type : value.getClass();
-        return ByteBuffer.wrap(writers.computeIfAbsent(written, this::writer).writeValueAsBytes(value));
+        return ByteBuffer.wrap(
+                writers.computeIfAbsent(written(value, type), this::writer).writeValueAsBytes(value));
     }
 
-    /** As {@link #write}, for a payload: a class that does not survive it is reported. */
-    public ByteBuffer send(@Nullable Object value, Type type) {
-        ByteBuffer payload = write(value, type);
-        if (value != null) {
-            check.sending(value, payload, type);
-        }
-        return payload;
+    /** Writes a property of an exception, even if its class loses state: see {@link #convertPart}. */
+    public ByteBuffer writePart(@Nullable Object value, Type type) {
+        return ByteBuffer.wrap(writers.computeIfAbsent(written(value, type), this::writer)
+                .withAttribute(LostFields.TOLERATED, true)
+                .writeValueAsBytes(value));
     }
 
-    private boolean isContainer(Type type) {
-        return mapper.constructType(type).isContainerType();
+    private Type written(@Nullable Object value, Type type) {
+        return value == null || mapper.constructType(type).isContainerType() ? type : value.getClass();
     }
 
     private ObjectWriter writer(Type type) {
-        JsonMapper typedMapper = ErasedTypes.isErased(type) ? typeInfoMapper.obtain() : mapper;
+        JsonMapper typedMapper = ErasedTypes.isErased(type) ? typeInfoMapper.obtain() : check.refusingMapper();
         JavaType declared = mapper.constructType(type);
         ObjectWriter writer = (declared.isContainerType() ? typedMapper.writerFor(declared) : typedMapper.writer())
                 .withFeatures(JsonWriteFeature.QUOTE_PROPERTY_NAMES, JsonWriteFeature.WRITE_NAN_AS_STRINGS);

@@ -1,45 +1,65 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
-import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 /** Reads payloads of one type, also if another release of the application wrote them. */
 final class JsonPayloadReader {
 
-    private static final Logger logger =
-            LoggerFactory.getLogger("io.barrel.p2p.spring.boot.method.JacksonPayloadConverter");
-
     private final ObjectReader reader;
-    private final Supplier<ObjectReader> lenient;
 
     /** Payloads are wrapped in the name of the value's class, which may be a subclass of the type or its wrapper. */
     private final boolean anyRootName;
 
-    /**
-     * Creates a reader.
-     *
-     * @param lenient a mapper that leaves out unknown values, resolved when it is needed
-     */
-    JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> lenient, JavaType type) {
-        this.reader = tolerantReader(mapper, type);
+    /** Creates a reader with a mapper from {@link #builder}. */
+    JsonPayloadReader(JsonMapper mapper, JavaType type) {
+        // If the whole payload is null, it is not a valid number.
+        this.reader = type.isPrimitive()
+                ? mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                : mapper.readerFor(type);
         this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
-        this.lenient =
-                type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> tolerantReader(lenient.get(), type));
+    }
+
+    /** Builds a copy of the application's mapper that tolerates added and missing fields, but replaces no value. */
+    static JsonMapper.Builder builder(JsonMapper mapper) {
+        return mapper.rebuild()
+                .disable(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_IGNORED_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                // A missing value counts as null and would fail. It still does for fields with their own annotation.
+                .changeDefaultNullHandling(
+                        nulls -> nulls.getValueNulls() == Nulls.FAIL ? nulls.withValueNulls(Nulls.SET) : nulls)
+                .configure(DeserializationFeature.UNWRAP_ROOT_VALUE, expectsRootNames(mapper))
+                // A node with other settings writes the same values in these forms.
+                .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+                .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
+                .enable(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
+                .disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .addModule(new SimpleModule("barrel-p2p-enum-defaults").setDeserializerModifier(new EnumDefaults()))
+                .addModule(ExactNumbers.module())
+                .addModule(new SimpleModule("barrel-p2p-zoned-times").setDeserializerModifier(new ZonedTimes()));
     }
 
     /**
@@ -51,78 +71,33 @@ final class JsonPayloadReader {
                 && mapper.isEnabled(DeserializationFeature.UNWRAP_ROOT_VALUE);
     }
 
-    private static ObjectReader tolerantReader(JsonMapper mapper, JavaType type) {
-        ObjectReader reader = mapper.readerFor(type)
-                .without(
-                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_IGNORED_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
-        if (!expectsRootNames(mapper)) {
-            reader = reader.without(DeserializationFeature.UNWRAP_ROOT_VALUE);
-        }
-        // If the whole payload is null, it is not a valid number.
-        return type.isPrimitive() ? reader : reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-    }
-
-    /**
-     * Reads a payload. If that fails, it may have unknown values and is read again without them. Doing this only after
-     * a failure distinguishes a null that was sent from one that replaces an unknown value.
-     */
     @Nullable
     Object read(ByteBuffer payload) {
-        try {
-            return read(reader, payload);
-        } catch (DatabindException e) {
-            Object value = readLeniently(payload, e);
-            if (value == null) {
-                throw e;
-            }
-            if (logger.isDebugEnabled()) {
-                logger.debug("Read a payload without the values that are not known here", ConversionFailures.redact(e));
-            }
-            return value;
-        }
-    }
-
-    /** Reads a payload that must have no unknown values. */
-    @Nullable
-    Object readStrictly(ByteBuffer payload) {
-        return read(reader, payload);
-    }
-
-    /** Reads a part of a payload; null if its value is not known. */
-    @Nullable
-    Object readPart(ByteBuffer payload) {
-        try {
-            return read(reader, payload);
-        } catch (DatabindException e) {
-            return readLeniently(payload, e);
-        }
-    }
-
-    private @Nullable Object readLeniently(ByteBuffer payload, DatabindException before) {
-        try {
-            return read(lenient.get(), payload);
-        } catch (DatabindException e) {
-            if (e instanceof ValueInstantiationException || e.getPathReference().equals(before.getPathReference())) {
-                // The type does not allow leaving out the unknown value. The first exception names it.
-                before.addSuppressed(e);
-                throw before;
-            }
-            throw e;
-        }
-    }
-
-    private @Nullable Object read(ObjectReader reader, ByteBuffer payload) {
-        ObjectReader unwrapping = anyRootName ? withRootNameOf(payload, reader) : reader;
+        ObjectReader unwrapping = anyRootName ? withRootNameOf(payload) : reader;
         return unwrapping.readValue(new ByteBufferBackedInputStream(payload.duplicate()));
     }
 
-    private static ObjectReader withRootNameOf(ByteBuffer payload, ObjectReader reader) {
+    private ObjectReader withRootNameOf(ByteBuffer payload) {
         try (JsonParser json = reader.createParser(new ByteBufferBackedInputStream(payload.duplicate()))) {
             String name = json.nextToken() == JsonToken.START_OBJECT ? json.nextName() : null;
             return name == null ? reader : reader.withRootName(name);
+        }
+    }
+
+    /** Applies {@code @JsonEnumDefaultValue}, but not to map keys: an unknown key would replace the default's entry. */
+    private static final class EnumDefaults extends ValueDeserializerModifier {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public ValueDeserializer<?> modifyEnumDeserializer(
+                DeserializationConfig config,
+                JavaType type,
+                BeanDescription.Supplier description,
+                ValueDeserializer<?> deserializer) {
+            return deserializer instanceof EnumDeserializer standard
+                    ? standard.withResolved(true, true, null)
+                    : deserializer;
         }
     }
 }

@@ -107,7 +107,7 @@ public final class MethodArguments<M> {
                     "Take the value itself, or the " + whole + ".");
         }
         if (present instanceof JacksonPayloadConverter json) {
-            json.check().declared(type, true);
+            json.check().require(method.sentence(), type, true);
         }
         ConvertedPayload converted = new ConvertedPayload(present, type, method.isNullable(index));
         payloads.put(method, converted);

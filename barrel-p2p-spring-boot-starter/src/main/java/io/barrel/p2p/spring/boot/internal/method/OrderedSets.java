@@ -22,10 +22,9 @@ final class OrderedSets extends SimpleAbstractTypeResolver {
         this.original = original;
     }
 
-    /** A copy of the mapper. Sets for which the mapper has a class or a deserializer of its own stay as they are. */
-    static JsonMapper readBy(JsonMapper mapper) {
-        SimpleModule module = new SimpleModule("barrel-p2p-ordered-sets").setAbstractTypes(new OrderedSets(mapper));
-        return mapper.rebuild().addModule(module).build();
+    /** For a copy of the mapper. Sets for which it has a class or a deserializer of its own stay as they are. */
+    static SimpleModule of(JsonMapper mapper) {
+        return new SimpleModule("barrel-p2p-ordered-sets").setAbstractTypes(new OrderedSets(mapper));
     }
 
     @Override

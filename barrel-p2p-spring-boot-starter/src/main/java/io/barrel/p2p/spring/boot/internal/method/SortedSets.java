@@ -42,11 +42,9 @@ final class SortedSets extends ValueDeserializerModifier {
         this.original = original;
     }
 
-    /** A copy of the mapper. It sorts what the mapper reads as a {@link HashSet}, and no other collection. */
-    static JsonMapper readBy(JsonMapper mapper) {
-        SimpleModule module =
-                new SimpleModule("barrel-p2p-sorted-sets").setDeserializerModifier(new SortedSets(mapper));
-        return mapper.rebuild().addModule(module).build();
+    /** For a copy of the mapper. It sorts what the mapper reads as a {@link HashSet}, and no other collection. */
+    static SimpleModule of(JsonMapper mapper) {
+        return new SimpleModule("barrel-p2p-sorted-sets").setDeserializerModifier(new SortedSets(mapper));
     }
 
     @Override

@@ -32,15 +32,6 @@ public final class TypedPayloads {
 
     /** The payload for a value. Throws {@link IllegalArgumentException} if it cannot be written. */
     public ByteBuffer of(@Nullable Object value) {
-        ByteBuffer payload = unchecked(value);
-        if (value != null && writer instanceof JacksonPayloadConverter json) {
-            json.check().sending(value, payload, null);
-        }
-        return payload;
-    }
-
-    /** As {@link #of}, for a caller that runs the {@link PayloadCheck} itself. */
-    public ByteBuffer unchecked(@Nullable Object value) {
         if (value == null) {
             return EMPTY;
         }
@@ -74,13 +65,10 @@ public final class TypedPayloads {
         if (type == byte[].class) {
             return RawPayload.bytes(payload);
         }
-        if (type == String.class) {
-            return RawPayload.text(payload);
-        }
         try {
-            return converter.convert(payload, type);
-        } catch (IOException | RuntimeException e) {
-            throw new PayloadException(what + " cannot be deserialized as " + type.getTypeName(), e);
+            return type == String.class ? RawPayload.text(payload) : converter.convert(payload, type);
+        } catch (IOException | PayloadException | RuntimeException e) {
+            throw PayloadException.ofResult(what + " cannot be deserialized as " + type.getTypeName(), e);
         }
     }
 }

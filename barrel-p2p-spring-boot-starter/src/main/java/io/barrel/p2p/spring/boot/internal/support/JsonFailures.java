@@ -32,8 +32,11 @@ public final class JsonFailures {
 
     private JsonFailures() {}
 
-    /** Explains a failure to read; empty unless the class is at fault. */
+    /** Explains a failure; empty unless the class is at fault. */
     public static Optional<String> explain(JacksonException failure) {
+        if (failure instanceof LostStateException) {
+            return Optional.of(failure.getOriginalMessage());
+        }
         if (failure instanceof InvalidTypeIdException e) {
             return Optional.of("a subtype of " + e.getBaseType().getRawClass().getTypeName() + " is not known to"
                     + " Jackson. List every subtype in @JsonSubTypes");
@@ -66,18 +69,24 @@ public final class JsonFailures {
                 + " constructor without parameters, or annotate one with @JsonCreator" + JACKSON_2;
     }
 
-    /** For a class whose objects are read back with other values. */
-    public static String loses(Type type, String fields, boolean writtenEmpty) {
-        String cause =
-                type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of " + fields;
-        String subtypes =
-                "If a base class is declared in its place, annotate that with @JsonTypeInfo and @JsonSubTypes";
-        return type instanceof Class<?> raw && raw.isRecord()
-                ? cause
-                        + ". Check that its constructor keeps the value, and that Jackson can write and read all of it. "
-                        + subtypes + JACKSON_2
-                : cause + ". Add getters, and setters or a @JsonCreator, or make it a record. " + subtypes
-                        + ". Make a field transient if it is not to be sent" + JACKSON_2;
+    /** For a class with fields that Jackson neither writes nor is told to ignore. */
+    public static String loses(Class<?> type, List<String> fields, boolean writtenEmpty) {
+        return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of its field "
+                + String.join(" and its field ", fields)
+                + ". Add getters, or make it a record. Make a field transient if it is not to be sent" + JACKSON_2;
+    }
+
+    /** For a class with fields that are in its JSON, but that Jackson cannot set. */
+    public static String doesNotRestore(Class<?> type, List<String> fields) {
+        return "Jackson writes a " + type.getTypeName() + ", but cannot set its field "
+                + String.join(" and its field ", fields)
+                + " when it reads one. Add a setter or a @JsonCreator, or make it a record" + JACKSON_2;
+    }
+
+    /** For a value that is read as a superclass. */
+    public static String losesSubclass(Class<?> value, Class<?> read) {
+        return "a " + value.getTypeName() + " is read as a " + read.getTypeName() + ", without its own fields. Annotate"
+                + " the superclass with @JsonTypeInfo and @JsonSubTypes";
     }
 
     /** For a value that the type of its map cannot read. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -14,6 +15,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.ByteBuffer;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -23,17 +26,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Random;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.core.ParameterizedTypeReference;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Payloads of an older and of a newer release, read by the other. */
@@ -79,99 +87,164 @@ class GrownPayloadTests {
     }
 
     static Stream<Arguments> unknownValues() {
-        EnumMap<Colour, Integer> pieces = new EnumMap<>(Map.of(Colour.RED, 1));
+        String shapes = "[{\"type\":\"square\",\"side\":{\"cm\":1}},{\"type\":\"circle\",\"radius\":2}]";
         return Stream.of(
-                Arguments.of("{\"colour\":\"GREEN\"}", new ParameterizedTypeReference<Tin>() {}, new Tin(null)),
-                Arguments.of(
-                        "[\"GREEN\",\"RED\"]", new ParameterizedTypeReference<List<Colour>>() {}, List.of(Colour.RED)),
-                Arguments.of(
-                        "[\"RED\",\"GREEN\"]", new ParameterizedTypeReference<Set<Colour>>() {}, Set.of(Colour.RED)),
-                Arguments.of(
-                        "[\"GREEN\",\"RED\"]",
-                        new ParameterizedTypeReference<EnumSet<Colour>>() {},
-                        EnumSet.of(Colour.RED)),
-                Arguments.of(
-                        "[\"GREEN\",\"RED\"]", new ParameterizedTypeReference<Colour[]>() {}, new Colour[] {Colour.RED
-                        }),
-                Arguments.of(
-                        "{\"GREEN\":2,\"RED\":1}",
-                        new ParameterizedTypeReference<Map<Colour, Integer>>() {},
-                        Map.of(Colour.RED, 1)),
-                Arguments.of(
-                        "{\"GREEN\":2,\"RED\":1}",
-                        new ParameterizedTypeReference<EnumMap<Colour, Integer>>() {},
-                        pieces),
-                Arguments.of(
-                        "{\"a\":\"GREEN\",\"b\":\"RED\"}",
-                        new ParameterizedTypeReference<Map<String, Colour>>() {},
-                        Map.of("b", Colour.RED)),
-                Arguments.of(
-                        "{\"a\":[\"GREEN\",\"RED\"]}",
-                        new ParameterizedTypeReference<Map<String, List<Colour>>>() {},
-                        Map.of("a", List.of(Colour.RED))),
-                Arguments.of(
-                        "{\"colours\":[\"GREEN\",\"RED\"],\"notes\":[\"a\",null]}",
-                        new ParameterizedTypeReference<Palette>() {},
-                        new Palette(List.of(Colour.RED), Arrays.asList("a", null))),
-                Arguments.of(
-                        "[{\"size\":\"HUGE\"},{\"size\":\"SMALL\"}]",
-                        new ParameterizedTypeReference<List<Box>>() {},
-                        List.of(new Box(Size.OTHER), new Box(Size.SMALL))),
-                Arguments.of(
-                        "{\"HUGE\":2,\"OTHER\":1}",
-                        new ParameterizedTypeReference<Map<Size, Integer>>() {},
-                        Map.of(Size.OTHER, 1)),
-                Arguments.of("[0,10]", new ParameterizedTypeReference<List<Code>>() {}, List.of(Code.OPEN)),
-                Arguments.of(
-                        "{\"0\":2,\"10\":1}",
-                        new ParameterizedTypeReference<Map<Code, Integer>>() {},
-                        Map.of(Code.OPEN, 1)),
-                Arguments.of("[\"d\",\"c\"]", new ParameterizedTypeReference<List<Way>>() {}, List.of(Way.CAR)),
-                Arguments.of(
-                        "{\"d\":2,\"c\":1}",
-                        new ParameterizedTypeReference<Map<Way, Integer>>() {},
-                        Map.of(Way.CAR, 1)),
-                Arguments.of("[\"HUGE\"]", new ParameterizedTypeReference<List<Size>>() {}, List.of(Size.OTHER)));
+                Arguments.of("{\"colour\":\"GREEN\"}", new ParameterizedTypeReference<Tin>() {}),
+                Arguments.of("[\"GREEN\",\"RED\"]", new ParameterizedTypeReference<List<Colour>>() {}),
+                Arguments.of("[\"GREEN\",\"RED\"]", new ParameterizedTypeReference<EnumSet<Colour>>() {}),
+                Arguments.of("[\"GREEN\",\"RED\"]", new ParameterizedTypeReference<Colour[]>() {}),
+                Arguments.of("{\"GREEN\":2}", new ParameterizedTypeReference<Map<Colour, Integer>>() {}),
+                Arguments.of("{\"GREEN\":2}", new ParameterizedTypeReference<EnumMap<Colour, Integer>>() {}),
+                Arguments.of("{\"a\":[\"GREEN\"]}", new ParameterizedTypeReference<Map<String, List<Colour>>>() {}),
+                Arguments.of("{\"HUGE\":2,\"OTHER\":1}", new ParameterizedTypeReference<Map<Size, Integer>>() {}),
+                Arguments.of("[0,10]", new ParameterizedTypeReference<List<Code>>() {}),
+                Arguments.of("[\"d\",\"c\"]", new ParameterizedTypeReference<List<Way>>() {}),
+                Arguments.of(shapes, new ParameterizedTypeReference<List<Shape>>() {}),
+                Arguments.of("{\"shape\":{\"type\":\"square\"}}", new ParameterizedTypeReference<Drawing>() {}),
+                Arguments.of("{\"first\":{\"moo\":1}}", new ParameterizedTypeReference<Pair>() {}),
+                Arguments.of("{\"all\":" + shapes + "}", new ParameterizedTypeReference<Mixed>() {}));
     }
 
     @ParameterizedTest
     @MethodSource("unknownValues")
-    void unknownValueOfAnEnumIsLeftOut(String json, ParameterizedTypeReference<?> type, Object expected) {
-        assertThat(read(json, type)).isEqualTo(expected);
+    void unknownEnumValueOrSubtypeIsRefusedWhateverTheSettings(String json, ParameterizedTypeReference<?> type) {
+        JacksonPayloadConverter lenient = converter(JsonMapper.builder()
+                .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .disable(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE));
+
+        assertThatThrownBy(() -> read(json, type)).isInstanceOf(JacksonException.class);
+        assertThatThrownBy(() -> lenient.convert(UTF_8.encode(json), type.getType()))
+                .isInstanceOf(JacksonException.class);
     }
 
-    static Stream<Arguments> unknownSubtypes() {
-        String shapes = "[{\"type\":\"square\",\"side\":{\"cm\":1}},{\"type\":\"circle\",\"radius\":2}]";
-        return Stream.of(
-                Arguments.of(shapes, new ParameterizedTypeReference<List<Shape>>() {}, List.of(new Circle(2))),
-                Arguments.of(shapes, new ParameterizedTypeReference<Set<Shape>>() {}, Set.of(new Circle(2))),
-                Arguments.of(shapes, new ParameterizedTypeReference<Shape[]>() {}, new Shape[] {new Circle(2)}),
-                Arguments.of(
-                        "{\"a\":{\"type\":\"square\"},\"b\":{\"type\":\"circle\",\"radius\":2}}",
-                        new ParameterizedTypeReference<Map<String, Shape>>() {},
-                        Map.of("b", new Circle(2))),
-                Arguments.of(
-                        "{\"shape\":{\"type\":\"square\"},\"shapes\":" + shapes + "}",
-                        new ParameterizedTypeReference<Drawing>() {},
-                        new Drawing(null, List.of(new Circle(2)))),
-                Arguments.of(
-                        "[{\"moo\":1},{\"meow\":2,\"purr\":3}]",
-                        new ParameterizedTypeReference<List<Animal>>() {},
-                        List.of(new Cat(2))),
-                Arguments.of(
-                        "{\"first\":{\"moo\":{\"times\":1}},\"second\":{\"bark\":3}}",
-                        new ParameterizedTypeReference<Pair>() {},
-                        new Pair(null, new Dog(3))),
-                Arguments.of(
-                        "{\"all\":" + shapes + "}",
-                        new ParameterizedTypeReference<Mixed>() {},
-                        new Mixed(List.of(new Circle(2)))));
+    private static JacksonPayloadConverter converter(JsonMapper.Builder mapper) {
+        return new JacksonPayloadConverter(mapper.build(), new StaticListableBeanFactory());
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, defaultImpl = OtherTool.class)
+    sealed interface Tool {}
+
+    record OtherTool() implements Tool {}
+
+    record Defaults(
+            Size size,
+            List<Size> sizes,
+            Tool tool,
+
+            @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable
+            Colour colour) {}
+
+    @Test
+    void annotationsForDefaultsApply() {
+        String json = "{\"size\":\"HUGE\",\"sizes\":[\"HUGE\"],\"tool\":{\"@type\":\"Saw\"},\"colour\":\"GREEN\"}";
+
+        assertThat(read(json, Defaults.class))
+                .isEqualTo(new Defaults(Size.OTHER, List.of(Size.OTHER), new OtherTool(), null));
+    }
+
+    @Test
+    void propertyOfAnExceptionIsReadWithoutUnknownValues() {
+        assertThat(converter.convertPart(UTF_8.encode("\"GREEN\""), Colour.class))
+                .isNull();
+        assertThat(converter.convertPart(UTF_8.encode("{\"colours\":[\"GREEN\",\"RED\"],\"notes\":[]}"), Palette.class))
+                .isEqualTo(new Palette(List.of(Colour.RED), List.of()));
     }
 
     @ParameterizedTest
-    @MethodSource("unknownSubtypes")
-    void unknownSubtypeIsLeftOut(String json, ParameterizedTypeReference<?> type, Object expected) {
-        assertThat(read(json, type)).isEqualTo(expected);
+    @CsvSource(delimiter = '|', textBlock = """
+            2.5                     | int
+            2.5                     | java.lang.Long
+            2.5                     | short
+            2.5                     | java.math.BigInteger
+            2.5                     | java.util.OptionalInt
+            2.5                     | java.util.concurrent.atomic.AtomicLong
+            [1,2.5]                 | int[]
+            [1,2.5]                 | java.lang.Integer[]
+            3000000000              | int
+            3.0E9                   | int
+            40000                   | short
+            40000.0                 | short
+            200                     | byte
+            [200]                   | byte[]
+            9007199254740993.0      | long
+            1e999999999             | long
+            16777217                | float
+            1234567.89              | float
+            1e40                    | float
+            [1e-60]                 | float[]
+            9007199254740993        | double
+            12345678901234567.89    | double
+            1e400                   | double
+            """)
+    void numberThatDoesNotFitIsRefused(String json, Class<?> type) {
+        assertThatThrownBy(() -> converter.convert(UTF_8.encode(json), type)).isInstanceOf(JacksonException.class);
+    }
+
+    @Test
+    void numberThatDoesNotFitIsRefusedAfterJacksonHasBufferedIt() {
+        assertThatThrownBy(() -> read("{\"radius\":2.5,\"type\":\"circle\"}", Shape.class))
+                .isInstanceOf(JacksonException.class);
+        assertThat(read("{\"radius\":2.0,\"type\":\"circle\"}", Shape.class)).isEqualTo(new Circle(2));
+    }
+
+    static Stream<Arguments> fittingNumbers() {
+        return Stream.of(
+                Arguments.of("2.0", 2),
+                Arguments.of("1.0E10", 10_000_000_000L),
+                Arguments.of("-128", Byte.MIN_VALUE),
+                Arguments.of("[1,2.00]", new int[] {1, 2}),
+                Arguments.of("19.99", 19.99f),
+                Arguments.of("19.9900000000", 19.99f),
+                Arguments.of("-0.0", -0.0),
+                Arguments.of("\"NaN\"", Double.NaN),
+                Arguments.of("2.82879384806159E17", 2.82879384806159E17),
+                Arguments.of("2.82879384806159008E17", 2.82879384806159E17));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fittingNumbers")
+    void numberThatFitsIsRead(String json, Object expected) {
+        assertThat(read(json, expected.getClass())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void everyFloatAndDoubleIsReadAsItself(boolean fastWriter) {
+        JacksonPayloadConverter sender =
+                converter(JsonMapper.builder().configure(StreamWriteFeature.USE_FAST_DOUBLE_WRITER, fastWriter));
+        Random random = new Random(1);
+        double[] doubles =
+                random.longs(2_000).mapToDouble(Double::longBitsToDouble).toArray();
+        List<Float> floats = random.ints(2_000).mapToObj(Float::intBitsToFloat).toList();
+
+        assertThat(converter.convert(sender.write(doubles, double[].class), double[].class))
+                .isEqualTo(doubles);
+        assertThat(converter.convert(sender.write(floats, List.class), Float[].class))
+                .isEqualTo(floats.toArray(Float[]::new));
+    }
+
+    record Visit(ZonedDateTime zoned, OffsetDateTime offset) {}
+
+    @Test
+    void timeKeepsItsOffsetAndItsBytes() {
+        ZonedDateTime berlin = ZonedDateTime.parse("2030-03-01T00:30+01:00[Europe/Berlin]");
+        Visit sent = new Visit(berlin, berlin.toOffsetDateTime());
+        ByteBuffer json = converter.write(sent, Visit.class);
+
+        assertThat(json).isEqualTo(ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(sent)));
+        assertThat(converter.convert(json, Visit.class))
+                .isEqualTo(new Visit(berlin.withFixedOffsetZone(), sent.offset()));
+    }
+
+    @Test
+    void timeGetsTheZoneOfTheMapperOnlyIfItsOffsetFits() {
+        JacksonPayloadConverter inBerlin =
+                converter(JsonMapper.builder().defaultTimeZone(TimeZone.getTimeZone("Europe/Berlin")));
+
+        assertThat(inBerlin.convert(UTF_8.encode("\"2030-03-01T00:30+01:00\""), ZonedDateTime.class))
+                .hasToString("2030-03-01T00:30+01:00[Europe/Berlin]");
+        assertThat(inBerlin.convert(UTF_8.encode("\"2030-03-01T00:30+09:00\""), ZonedDateTime.class))
+                .hasToString("2030-03-01T00:30+09:00");
     }
 
     @Test
@@ -198,8 +271,6 @@ class GrownPayloadTests {
                 Arguments.of("{\"radius\":2}", Shape.class, "missing type id property 'type'"),
                 Arguments.of("[{\"radius\":2}]", Shape[].class, "missing type id property 'type'"),
                 Arguments.of("{}", Required.class, "Missing required creator property 'item'"),
-                Arguments.of("{\"colour\":\"GREEN\"}", Painted.class, "\"GREEN\": not one of the values"),
-                Arguments.of("{\"colour\":\"GREEN\",\"pieces\":\"many\"}", Paint.class, "\"many\""),
                 Arguments.of("null", int.class, "type `int`"),
                 Arguments.of("", Tin.class, "end-of-input"),
                 Arguments.of("{\"colour\":", Tin.class, "end-of-input"));
@@ -274,17 +345,6 @@ class GrownPayloadTests {
     }
 
     record Tin(@Nullable Colour colour) {}
-
-    record Box(Size size) {}
-
-    record Paint(Colour colour, int pieces) {}
-
-    record Painted(Colour colour) {
-
-        Painted {
-            Objects.requireNonNull(colour);
-        }
-    }
 
     /** Takes no null among its colours. */
     record Palette(List<Colour> colours, List<@Nullable String> notes) {

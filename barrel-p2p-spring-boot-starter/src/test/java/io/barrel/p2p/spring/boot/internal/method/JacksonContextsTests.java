@@ -34,6 +34,10 @@ class JacksonContextsTests {
 
     record Pear(int grams) implements Fruit {}
 
+    static class Plum {
+        int grams;
+    }
+
     record Basket<T extends Fruit>(Set<String> labels, List<T> fruit) {}
 
     static class WithoutInternals extends JsonMapper {
@@ -78,7 +82,7 @@ class JacksonContextsTests {
     void classesAreCheckedWithoutTheInternalsOfTheMapper() {
         PayloadCheck check = converter(new WithoutInternals()).check();
 
-        assertThat(check.shape(Pear.class).fields).containsOnlyKeys("grams");
+        assertThat(check.refusalOfType(Plum.class, true)).get().asString().contains("its field grams");
     }
 
     @Test

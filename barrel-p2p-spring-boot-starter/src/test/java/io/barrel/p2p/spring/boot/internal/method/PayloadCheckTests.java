@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.internal.method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -18,30 +17,28 @@ import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonView;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
 import java.time.ZonedDateTime;
-import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,10 +51,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
@@ -68,23 +63,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
-import org.springframework.util.LinkedMultiValueMap;
-import tools.jackson.core.JsonGenerator;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.util.AntPathMatcher;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 @SuppressWarnings({"unused", "NullAway", "FieldCanBeStatic", "JavaUtilDate", "ArrayRecordComponent"})
 class PayloadCheckTests {
@@ -268,7 +267,7 @@ class PayloadCheckTests {
 
     public static class Derived {
         private final String id;
-        private final String upper;
+        private final transient String upper;
         private final Object lock = new Object();
         private final String kind = "derived";
         private transient int hashCode;
@@ -411,24 +410,6 @@ class PayloadCheckTests {
             JsonNode tree,
             Number number) {}
 
-    static class Counted {
-        static final AtomicInteger calls = new AtomicInteger();
-        private String mName;
-
-        public String getName() {
-            calls.incrementAndGet();
-            return mName;
-        }
-
-        public void setName(String name) {
-            mName = name;
-        }
-    }
-
-    static class Wider extends Hidden {
-        public String note = SECRET;
-    }
-
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Basket(List<String> items) {
         Basket {
@@ -445,18 +426,13 @@ class PayloadCheckTests {
     static class Defaulted {
         private String title;
         public JsonNode details;
-        private final LinkedMultiValueMap<String, String> index = new LinkedMultiValueMap<>();
 
         public String getTitle() {
             return title == null ? "untitled" : title;
         }
     }
 
-    record Holder(Hidden content) {}
-
     record Shallow(@JsonIgnoreProperties("cents") Hidden content) {}
-
-    record Rounded(@JsonFormat(pattern = "HH:mm") LocalTime at) {}
 
     record Account(
             @JsonProperty(access = JsonProperty.Access.READ_ONLY)
@@ -483,39 +459,6 @@ class PayloadCheckTests {
         public Object next;
     }
 
-    static class Stamped {
-        private final long at = System.currentTimeMillis();
-    }
-
-    static class Relation extends AbstractList<String> {
-        int loads;
-
-        @Override
-        public String get(int index) {
-            return SECRET;
-        }
-
-        @Override
-        public int size() {
-            loads++;
-            return 1;
-        }
-    }
-
-    static class Entity {
-        public String id = "a";
-        private final Relation lines = new Relation();
-        private List<String> view;
-    }
-
-    record Simple(String id, String note, Instant at, List<Above> limits) {
-        static final AtomicInteger created = new AtomicInteger();
-
-        Simple {
-            created.incrementAndGet();
-        }
-    }
-
     private static Hidden hidden(int cents) {
         Hidden hidden = new Hidden();
         hidden.cents = cents;
@@ -532,23 +475,132 @@ class PayloadCheckTests {
         return new Fluent().id(SECRET);
     }
 
-    static Stream<Arguments> declaredTypes() {
+    /** Its getters show something of the hidden fields, but not their values. */
+    static class Summed {
+        private final List<Integer> lines = new ArrayList<>();
+        private long cents;
+        private String note;
+        public String id;
+
+        public int getTotal() {
+            return lines.size();
+        }
+
+        public boolean isFree() {
+            return cents == 0;
+        }
+
+        public String getLabel() {
+            return id + note;
+        }
+    }
+
+    static class SetterOnly {
+        private long cents;
+
+        public void setCents(long cents) {
+            this.cents = cents;
+        }
+    }
+
+    static class Inheriting extends Hidden {}
+
+    record Unwrapping(@JsonUnwrapped(prefix = "inner") Hidden content) {}
+
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    static class AsArray extends Hidden {}
+
+    static Stream<Arguments> lossyPayloads() {
         return Stream.of(
-                arguments(Fluent.class, "$Fluent is written as {}"),
-                arguments(Fluent[].class, "$Fluent is written as {}"),
-                arguments(Order.class, "$Fluent is written as {}"),
-                arguments(TwoConstructors.class, "no usable constructor"),
-                arguments(Limits.class, "Key deserializer"),
-                arguments(Keyed.class, "$Keyed is written as {}"),
-                arguments(Rules.class, "$Rule is an interface"));
+                arguments(fluent(), "$Fluent is written as {}, and loses the value of its field id"),
+                arguments(new Fluent[] {fluent()}, "$Fluent is written as {}"),
+                arguments(new Order(Map.of(SECRET, List.of(fluent()))), "$Fluent"),
+                arguments(new History(List.of(new Paid(1), new Sent(fluent()))), "$Fluent"),
+                arguments(new Keyed(), "its field workers"),
+                arguments(new Partial(SECRET), "$Partial loses the value of its field note"),
+                arguments(new Filter(), "its field at"),
+                arguments(hidden(0), "its field cents"),
+                arguments(new Inheriting(), "its field cents"),
+                arguments(new SetterOnly(), "its field cents"),
+                arguments(new Unwrapping(hidden(5)), "its field cents"),
+                arguments(new AsArray(), "its field cents"),
+                arguments(new Summed(), "its field cents and its field lines and its field note"));
     }
 
     @ParameterizedTest
-    @MethodSource("declaredTypes")
-    void declaredTypeShowsItsDefect(Class<?> type, String reason) {
+    @MethodSource("lossyPayloads")
+    void classThatLosesStateIsRefusedWhereItIsDeclared(Object payload, String reason) {
+        Type type = ResolvableType.forClassWithGenerics(Optional.class, payload.getClass())
+                .getType();
+
+        assertThatExceptionOfType(InvalidMethodException.class)
+                .isThrownBy(() -> converter.check().require("The method", type, true))
+                .withMessageContainingAll("The method declares", reason, "transient");
+    }
+
+    @ParameterizedTest
+    @MethodSource("lossyPayloads")
+    void classThatLosesStateIsRefusedAtEveryCallAndDepth(Object payload, String reason) {
+        TypedPayloads payloads = new TypedPayloads(converter, converter, "the payload");
+
+        for (Object sent : List.of(payload, payload, Map.of(SECRET, List.of("a", new Envelope<>(payload))))) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> payloads.of(sent))
+                    .withMessageContainingAll(reason, "transient")
+                    .withMessageNotContaining(SECRET);
+        }
+    }
+
+    @Test
+    void whatIsStoredOfAClassThatLosesStateStaysReadable() {
+        assertThat(read("{\"id\":\"b\"}", Hidden.class)).extracting("id").isEqualTo("b");
+    }
+
+    @Test
+    void propertyOfAnExceptionIsWrittenWithoutItsLostFields() {
+        assertThat(converter.writePart(hidden(5), Hidden.class))
+                .isEqualTo(StandardCharsets.UTF_8.encode("{\"id\":\"a\"}"));
+    }
+
+    @Test
+    void classOfALibraryIsRefusedOnlyIfNothingOfItWouldBeStored() {
+        Object unwritten = new AntPathMatcher();
+
+        assertThat(converter.check().refusalOfType(AntPathMatcher.class, false)).isEmpty();
+        assertThat(converter.check().refusalOfStored(unwritten))
+                .get()
+                .asString()
+                .contains("is written as {}");
+    }
+
+    @Test
+    void classInAJarBelongsToTheApplicationIfItHasItsDomain() {
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        AutoConfigurationPackages.register(beans, "org.assertj.shop", "org.springframework.samples.shop");
+
+        assertThat(Stream.of(
+                        Hidden.class, InstanceOfAssertFactories.class, AntPathMatcher.class, Test.class, Date.class))
+                .filteredOn(new ApplicationClasses(beans))
+                .containsExactly(Hidden.class, InstanceOfAssertFactories.class);
+    }
+
+    static Stream<Arguments> unreadableTypes() {
+        return Stream.of(
+                arguments(TwoConstructors.class, "no usable constructor"),
+                arguments(Limits.class, "Key deserializer"),
+                arguments(Rules.class, "$Rule is an interface"),
+                arguments(FinalField.class, "cannot set its field id"),
+                arguments(Flag.class, "cannot set its field isOn"),
+                arguments(Cart.class, "cannot set its field items"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unreadableTypes")
+    void receivedTypeThatJacksonCannotReadIsReported(Class<?> type, String reason) {
         converter
                 .check()
-                .declared(
+                .require(
+                        "The method",
                         ResolvableType.forClassWithGenerics(Envelope.class, type)
                                 .getType(),
                         true);
@@ -561,9 +613,9 @@ class PayloadCheckTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Fluent.class, TwoConstructors.class, Rules.class})
+    @ValueSource(classes = {TwoConstructors.class, Rules.class})
     void fixOfADefectNamesBothVersionsOfJackson(Class<?> type) {
-        converter.check().declared(type, true);
+        converter.check().require("The method", type, true);
 
         assertThat(problems.snapshot())
                 .singleElement()
@@ -572,127 +624,20 @@ class PayloadCheckTests {
                 .contains("Jackson 3", "Jackson 2");
     }
 
-    static Stream<Arguments> lossyPayloads() {
-
-        return Stream.of(
-                arguments(fluent(), "$Fluent is written as {}"),
-                arguments(List.of("text", fluent()), "$Fluent"),
-                arguments(Map.of(SECRET, Optional.of(new Object[] {fluent()})), "$Fluent"),
-                arguments(new Envelope<>(fluent()), "$Fluent"),
-                arguments(new History(List.of(new Paid(1), new Sent(fluent()))), "$Fluent"),
-                arguments(new Partial(SECRET), "$Partial loses the value of its field note"),
-                arguments(new Flag(SECRET, true), "its field isOn"),
-                arguments(new Filter(), "its field at"),
-                arguments(hidden(5), "its field cents"));
+    static class Base {
+        public String id = "a";
     }
 
-    @ParameterizedTest
-    @MethodSource("lossyPayloads")
-    void lossShowsAtTheFirstUseAlsoAfterOtherPayloadsOfTheSameContainers(Object payload, String reason) {
-        for (int i = 0; i < 50; i++) {
-            Stream.of(List.of("a", "b"), new Envelope<>("a"), new History(List.of()))
-                    .forEach(this::send);
-        }
-        assertThat(problems.snapshot()).isEmpty();
-
-        send(payload);
-
-        assertThat(problems.snapshot())
-                .singleElement()
-                .asString()
-                .contains(reason)
-                .doesNotContain(SECRET);
-        assertThat(store(payload).isPresent()).isEqualTo(payload instanceof Fluent);
-    }
-
-    static class Cents extends ValueSerializer<BigDecimal> {
-
-        @Override
-        public void serialize(BigDecimal value, JsonGenerator json, SerializationContext context) {
-            json.writeNumber(value.setScale(2, RoundingMode.HALF_UP));
-        }
-    }
-
-    record Priced(@JsonSerialize(contentUsing = Cents.class) List<BigDecimal> prices) {}
-
-    @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Lines(String id, List<String> lines) {}
-
-    record Accounts(Set<Account> all) {}
-
-    record Formatted(
-            @JsonFormat(shape = JsonFormat.Shape.OBJECT) Hidden content) {}
-
-    static Stream<Arguments> changedPayloads() {
-        Set<Account> accounts = LongStream.range(0, 100)
-                .mapToObj(id -> new Account(id, SECRET + id))
-                .collect(Collectors.toUnmodifiableSet());
-        return Stream.of(
-                arguments(new Rounded(LocalTime.of(1, 2, 3)), "its field at arrives changed, because a format"),
-                arguments(new Priced(List.of(new BigDecimal("1.005"))), "its field prices arrives changed"),
-                arguments(new Account(7L, SECRET), "its field id arrives changed, because it is READ_ONLY"),
-                arguments(new Accounts(accounts), "its field id arrives changed"),
-                arguments(new Lines(SECRET, List.of()), "its field lines arrives changed, because an empty value"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("changedPayloads")
-    void changeThatJacksonWasAskedForIsAdvice(Object payload, String cause) {
-        converter.check().declared(payload.getClass(), true);
-        send(payload);
-
-        assertThat(store(payload)).isEmpty();
-        assertThat(problems.snapshot()).isEmpty();
-        assertThat(problems.advice()).singleElement().asString().contains(cause).doesNotContain(SECRET);
+    static class Wider extends Base {
+        public String note = SECRET;
     }
 
     @Test
-    void formatOfTheMapperIsAdviceToo() {
-        JacksonPayloadConverter days = converter(JsonMapper.builder()
-                .defaultDateFormat(new SimpleDateFormat("yyyy-MM-dd", Locale.ROOT))
-                .build());
+    void entryThatIsReadAsItsSuperclassIsReported() {
+        assertThat(converter.check().refusalOfEntry(new Wider(), converter.write(new Wider(), Base.class), Base.class))
+                .isEmpty();
 
-        days.send(new Date(5), Date.class);
-
-        assertThat(problems.snapshot()).isEmpty();
-        assertThat(problems.advice()).singleElement().asString().contains("because a format");
-    }
-
-    @Test
-    void formatOfAFieldExcusesNoLossWithinItsValue() {
-        send(new Formatted(hidden(5)));
-
-        assertThat(problems.snapshot()).singleElement().asString().contains("its field cents");
-    }
-
-    static Stream<Arguments> payloadsThatTheirOwnClassDoesNotRestore() {
-        return Stream.of(
-                arguments(new FinalField(SECRET), FinalField.class, "its field id"),
-                arguments(List.of(new FinalField(SECRET)), FinalField[].class, "its field id"),
-                arguments(new Holder(new Wider()), Holder.class, "its field note"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("payloadsThatTheirOwnClassDoesNotRestore")
-    void fieldInTheJsonIsAdviceUntilAListenerDeclaresItsClass(Object payload, Class<?> declared, String field) {
-        TypedPayloads payloads = new TypedPayloads(converter, converter, "the payload");
-        converter.check().declared(Object.class, true);
-
-        payloads.of(payload);
-        store(payload);
-        assertThat(problems.snapshot()).isEmpty();
-        assertThat(problems.advice()).singleElement().asString().contains(field + " arrives changed");
-
-        converter.check().declared(declared, true);
-        payloads.of(payload);
-        assertThat(problems.snapshot()).singleElement().asString().contains("loses the value of " + field);
-    }
-
-    @Test
-    void fieldInTheJsonIsAWarningIfTheReceiversTypeIsKnown() {
-        send(new FinalField(SECRET));
-
-        assertThat(problems.snapshot()).singleElement().asString().contains("loses the value of its field id");
+        assertThat(problems.snapshot()).singleElement().asString().contains("$Wider is read as a");
     }
 
     record Tags(Set<String> names, Set<Long> ids) {}
@@ -745,10 +690,10 @@ class PayloadCheckTests {
     @Test
     void wildcardMayBeBoundByItsOwnClass() {
         Type type = DeclaredTypes.resolve(new ParameterizedTypeReference<Branch<?>>() {}.getType(), Object.class);
-        converter.check().declared(type, true);
+        converter.check().require("The method", type, true);
         Branch<?> sent = new Branch<>(List.of(new Branch<>(List.of())));
 
-        Object read = converter.convert(converter.send(sent, type), type);
+        Object read = converter.convert(converter.write(sent, type), type);
 
         assertThat(read).hasToString("Branch[children=[{children=[]}]]");
         assertThat(problems.snapshot()).isEmpty();
@@ -762,8 +707,8 @@ class PayloadCheckTests {
     void wildcardWhoseBoundCannotBeCreatedIsReadAsAnObject() {
         Type page = DeclaredTypes.resolve(new ParameterizedTypeReference<Page<?>>() {}.getType(), Object.class);
         Type range = DeclaredTypes.resolve(new ParameterizedTypeReference<Range<?>>() {}.getType(), Object.class);
-        converter.check().declared(page, true);
-        converter.check().declared(range, true);
+        converter.check().require("The method", page, true);
+        converter.check().require("The method", range, true);
 
         assertThat(converter.convert(converter.write(new Page<>(List.of(new Above(1)), 7), Page.class), page))
                 .hasToString("Page[items=[{limit=1}], total=7]");
@@ -819,7 +764,7 @@ class PayloadCheckTests {
         Type shelf = declared(new ParameterizedTypeReference<Shelf<?>>() {});
         Shelf<?> books = new Shelf<>(List.of(new Book()));
 
-        assertThat(MAPPER.writeValueAsString(converter.convert(converter.send(books, shelf), shelf)))
+        assertThat(MAPPER.writeValueAsString(converter.convert(converter.write(books, shelf), shelf)))
                 .isEqualTo(MAPPER.writeValueAsString(books));
         assertThat(problems.snapshot()).isEmpty();
     }
@@ -830,6 +775,14 @@ class PayloadCheckTests {
 
         assertThat(read("{\"events\":[" + paid + "]}", declared(new ParameterizedTypeReference<Ledger<?>>() {})))
                 .isEqualTo(new Ledger<>(List.of(new Paid(1))));
+    }
+
+    @Test
+    void unknownSubtypeIsNotReadAsAMapForAWildcard() {
+        Type ledger = declared(new ParameterizedTypeReference<Ledger<?>>() {});
+
+        assertThatExceptionOfType(DatabindException.class)
+                .isThrownBy(() -> read("{\"events\":[{\"@type\":\"Refunded\"}]}", ledger));
     }
 
     static Stream<Type> holdersOfOneArticle() {
@@ -862,6 +815,115 @@ class PayloadCheckTests {
                         read("{\"items\":[{\"limit\":1}]}", new ParameterizedTypeReference<Page<?>>() {}.getType()));
     }
 
+    static class Renamed {
+        private long cents;
+        private Date created = new Date(0);
+        private String first = "a";
+        private String last = "b";
+
+        public long getAmount() {
+            return cents();
+        }
+
+        long cents() {
+            return cents;
+        }
+
+        public Instant getCreatedAt() {
+            return created.toInstant();
+        }
+
+        public String getName() {
+            return first + " " + last;
+        }
+
+        public void setName(String name) {
+            first = name.split(" ", 2)[0];
+            last = name.split(" ", 2)[1];
+        }
+    }
+
+    static class IgnoredAtAccessors {
+        private String mToken;
+        private String hash;
+
+        @JsonIgnore
+        public String getToken() {
+            return mToken;
+        }
+
+        @JsonIgnore
+        public void setHash(String hash) {
+            this.hash = hash;
+        }
+    }
+
+    static class Viewed {
+        @JsonView(Marker.class)
+        public String id = "a";
+    }
+
+    @JsonIncludeProperties("id")
+    static class Included extends Hidden {}
+
+    @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+    static class Snake {
+        private String firstName = "a";
+
+        @JsonProperty("surname")
+        private String lastName = "b";
+
+        public String getFirstName() {
+            return firstName;
+        }
+    }
+
+    record AsText(
+            @JsonSerialize(using = ToStringSerializer.class) Hidden one,
+
+            @JsonSerialize(contentUsing = ToStringSerializer.class)
+            List<Hidden> all,
+
+            @JsonSerialize(contentUsing = ToStringSerializer.class)
+            Optional<Hidden> maybe) {}
+
+    record ShallowList(@JsonIgnoreProperties("cents") List<Hidden> all) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    @JsonSubTypes(@JsonSubTypes.Type(Transfer.class))
+    abstract static class Booking {
+        protected long cents;
+    }
+
+    static class Transfer extends Booking {
+        public long getCents() {
+            return cents;
+        }
+    }
+
+    record Bookings(List<Booking> all) {}
+
+    class Inner {
+        public String id = String.valueOf(problems != null);
+    }
+
+    static Stream<Object> sentPayloads() {
+        return Stream.of(
+                new AsText(hidden(5), List.of(hidden(5)), Optional.of(hidden(5))),
+                new PayloadCheckTests().new Inner(),
+                ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "sold"),
+                MediaType.APPLICATION_JSON);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sentPayloads")
+    void whatOnlyIsSentIsWrittenAsTheMapperWritesIt(Object payload) {
+        converter.check().require("The method", payload.getClass(), false);
+
+        assertThat(converter.write(payload, payload.getClass()))
+                .isEqualTo(ByteBuffer.wrap(MAPPER.writeValueAsBytes(payload)));
+    }
+
     static Stream<Object> completePayloads() {
         Derived derived = new Derived("a");
         assertThat(derived.hashCode()).isNotZero();
@@ -872,6 +934,13 @@ class PayloadCheckTests {
         tree.children.add(new Tree());
         tree.children.get(0).parent = tree;
         return Stream.of(
+                new Renamed(),
+                new IgnoredAtAccessors(),
+                new Viewed(),
+                new Included(),
+                new Snake(),
+                new ShallowList(List.of(hidden(5))),
+                new Bookings(List.of(new Transfer())),
                 new Marker(),
                 new Logging(),
                 new Switch("a", true),
@@ -901,7 +970,6 @@ class PayloadCheckTests {
                 new Built("a"),
                 new Extensible().set("a", 1),
                 new Refined(List.of(new Above(1))),
-                new History(List.of(new Paid(1))),
                 new IllegalStateException("a"),
                 new Common(
                         Instant.EPOCH,
@@ -919,62 +987,29 @@ class PayloadCheckTests {
 
     @ParameterizedTest
     @MethodSource("completePayloads")
-    void whatSurvivesOrIsLeftOutOnPurposeIsNotReported(Object payload) {
-        converter.check().declared(payload.getClass(), true);
-        send(payload);
-        assertThat(store(payload)).isEmpty();
+    void whatSurvivesOrIsLeftOutOnPurposeIsNeitherRefusedNorReported(Object payload) {
+        converter.check().require("The method", payload.getClass(), true);
 
+        assertThat(converter.write(payload, payload.getClass()))
+                .isEqualTo(ByteBuffer.wrap(MAPPER.writeValueAsBytes(payload)));
+        assertThat(converter.check().refusalOfStored(payload)).isEmpty();
         assertThat(problems.snapshot()).isEmpty();
         assertThat(problems.advice()).isEmpty();
     }
 
     @Test
     void classThatOnlyItsSenderDeclaresGetsAdvice() {
-        send(new TwoConstructors(SECRET));
+        converter.check().require("The method", TwoConstructors.class, false);
 
         assertThat(problems.snapshot()).isEmpty();
         assertThat(problems.advice()).hasSize(1);
     }
 
     @Test
-    void finalCollectionIsLostOnlyIfItHasElements() {
-        Cart cart = new Cart();
-        converter.check().declared(Cart.class, true);
-        for (int i = 0; i < 50; i++) {
-            store(cart);
-        }
-        assertThat(problems.snapshot()).isEmpty();
-
-        cart.getItems().add(SECRET);
-
-        assertThat(store(cart)).isEmpty();
-        assertThat(problems.snapshot()).singleElement().asString().contains("its field items");
-    }
-
-    @Test
-    void timeOfCreationIsLostEvenWithinAMillisecond() {
-        assertThat(Stream.generate(() -> store(new Stamped())).limit(100)).allMatch(Optional::isPresent);
-    }
-
-    @Test
-    void lazyRelationIsNamedButNotLoaded() {
-        Entity entity = new Entity();
-        entity.view = Collections.unmodifiableList(entity.lines);
-
-        send(entity);
-        store(entity);
-
-        assertThat(entity.lines.loads).isZero();
-        assertThat(problems.snapshot()).singleElement().asString().contains("its field lines");
-    }
-
-    @Test
-    void settingsOfTheManualKeepZones() {
+    void settingOfTheManualKeepsZones() {
         new ApplicationContextRunner()
                 .withUserConfiguration(JacksonAutoConfiguration.class)
-                .withPropertyValues(
-                        "spring.jackson.datatype.datetime.write-dates-with-zone-id=true",
-                        "spring.jackson.datatype.datetime.adjust-dates-to-context-time-zone=false")
+                .withPropertyValues("spring.jackson.datatype.datetime.write-dates-with-zone-id=true")
                 .run(context -> {
                     JacksonPayloadConverter json = converter(context.getBean(JsonMapper.class));
                     ZonedDateTime tokyo = ZonedDateTime.parse("2027-03-01T08:00+09:00[Asia/Tokyo]");
@@ -994,34 +1029,8 @@ class PayloadCheckTests {
         assertThat(check.refusalOfEntry(full, converter.write(full, Basket.class), Basket.class))
                 .isEmpty();
 
-        assertThat(check.isSound(empty, Basket.class)).isFalse();
         assertThat(check.refusalOfEntry(empty, converter.write(empty, Basket.class), Basket.class))
                 .isPresent();
-    }
-
-    static class Memoizing {
-        static final AtomicInteger created = new AtomicInteger();
-
-        public String id = "a";
-        private String label;
-
-        Memoizing() {
-            created.incrementAndGet();
-        }
-    }
-
-    @Test
-    void entryThatLosesAFieldIsReadOnce() {
-        Memoizing value = new Memoizing();
-        value.label = SECRET;
-        ByteBuffer json = converter.write(value, Memoizing.class);
-        Memoizing.created.set(0);
-
-        assertThat(converter.check().refusalOfEntry(value, json, Memoizing.class))
-                .isEmpty();
-
-        assertThat(problems.snapshot()).singleElement().asString().contains("its field label");
-        assertThat(Memoizing.created).hasValue(1);
     }
 
     @Test
@@ -1040,22 +1049,9 @@ class PayloadCheckTests {
     }
 
     @Test
-    void recordOfSimpleValuesIsNotReadBackOnceAllItsSerializersHaveWorked() {
-        Simple full = new Simple("a", null, Instant.EPOCH, List.of(new Above(1)));
-        send(new Simple("a", null, null, List.of(new Above(1))));
-        assertThat(converter.check().isSound(full, Simple.class)).isFalse();
-        send(full);
-        int created = Simple.created.get();
-
-        Collections.nCopies(200, full).forEach(this::send);
-
-        assertThat(Simple.created).hasValue(created);
-    }
-
-    @Test
     void adviceDoesNotReplaceAWarning() {
-        converter.check().declared(TwoConstructors.class, true);
-        send(new TwoConstructors(SECRET));
+        converter.check().require("The method", TwoConstructors.class, true);
+        converter.check().require("The method", TwoConstructors.class, false);
 
         assertThat(problems.snapshot()).hasSize(1);
     }
@@ -1067,31 +1063,19 @@ class PayloadCheckTests {
                 .propertyNamingStrategy(PropertyNamingStrategies.UPPER_SNAKE_CASE)
                 .build());
 
-        fields.check().declared(Order.class, true);
-        fields.send(new Partial(SECRET), Partial.class);
+        JacksonPayloadConverter mixed = converter(
+                JsonMapper.builder().addMixIn(Hidden.class, WithoutCents.class).build());
+        JacksonPayloadConverter serialized = converter(JsonMapper.builder()
+                .addModule(new SimpleModule().addSerializer(Fluent.class, ToStringSerializer.instance))
+                .build());
 
-        assertThat(problems.snapshot()).isEmpty();
+        assertThat(fields.check().refusalOfType(Order.class, true)).isEmpty();
+        assertThat(mixed.check().refusalOfType(Hidden.class, true)).isEmpty();
+        assertThat(serialized.check().refusalOfType(Order.class, false)).isEmpty();
     }
 
-    @Test
-    void laterMessagesAreSampled() {
-        Counted counted = new Counted();
-        Collections.nCopies(1_000, List.of(counted)).forEach(this::send);
-        Collections.nCopies(1_000, hidden(0)).forEach(this::send);
-        assertThat(Counted.calls).hasValueBetween(1_000, 1_050);
-        assertThat(problems.snapshot()).isEmpty();
-
-        Collections.nCopies(101, hidden(5)).forEach(this::send);
-
-        assertThat(problems.snapshot()).hasSize(1);
-    }
-
-    private Optional<String> store(Object payload) {
-        ByteBuffer json = converter.write(payload, payload.getClass());
-        return assertDoesNotThrow(() -> converter.check().refusalOfReminder(payload, json, null));
-    }
-
-    private void send(Object payload) {
-        converter.send(payload, payload.getClass());
+    abstract static class WithoutCents {
+        @JsonIgnore
+        int cents;
     }
 }
