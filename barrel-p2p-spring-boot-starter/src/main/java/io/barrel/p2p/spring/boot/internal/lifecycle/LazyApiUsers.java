@@ -98,9 +98,12 @@ final class LazyApiUsers implements BeanFactoryPostProcessor {
     }
 
     private static boolean isGivenApi(Class<?> type) {
-        return Stream.of(type.getDeclaredConstructors()).anyMatch(each -> hasApi(each.getGenericParameterTypes()))
-                || Stream.<Class<?>>iterate(type, level -> level != null, Class::getSuperclass)
-                        .anyMatch(LazyApiUsers::injectsApi);
+        for (Class<?> level = type; level != null; level = level.getSuperclass()) {
+            if (injectsApi(level)) {
+                return true;
+            }
+        }
+        return Stream.of(type.getDeclaredConstructors()).anyMatch(each -> hasApi(each.getGenericParameterTypes()));
     }
 
     private static boolean injectsApi(Class<?> type) {
