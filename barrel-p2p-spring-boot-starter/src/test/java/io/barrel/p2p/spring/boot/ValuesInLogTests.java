@@ -175,8 +175,8 @@ class ValuesInLogTests {
             callServices(node);
             writeEntries(node);
             await().atMost(AWAIT_TIMEOUT)
-                    .untilAsserted(() -> assertThat(output)
-                            .contains("$Color", "(attempt 1) failed", "The new value of shop.limit"));
+                    .untilAsserted(() ->
+                            assertThat(output).contains("$Color", "(attempt 1) failed", "The new value of shop.limit"));
         }
 
         if (shown) {

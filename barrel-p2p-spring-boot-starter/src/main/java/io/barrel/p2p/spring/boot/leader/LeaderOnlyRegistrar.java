@@ -20,6 +20,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;
 
+    private final ConfigurableListableBeanFactory beans;
     private final Supplier<LeaderOnlyExecutor> work;
 
     /** By the name of each election, the method that asks for the strictest guarantee. */
@@ -29,6 +30,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
 
     LeaderOnlyRegistrar(ConfigurableListableBeanFactory beans, Supplier<LeaderOnlyExecutor> work) {
         super(beans, LeaderOnly.class, PHASE);
+        this.beans = beans;
         this.work = work;
     }
 
@@ -46,6 +48,9 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
                         "Do not let a post-processor depend on the bean, and use a context with auto-configuration.");
             }
         });
+        if (!methods.isEmpty()) {
+            MissingScheduler.refuse(beans, methods.keySet());
+        }
     }
 
     private static Candidate stricter(Candidate one, Candidate other) {

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.Advisor;
@@ -49,9 +50,12 @@ import org.springframework.aop.interceptor.SimpleTraceInterceptor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -179,6 +183,24 @@ class StartChecksTests {
             })
     void correctProgramStarts(Class<?> bean) {
         application(bean).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    /** Classes of {@code io.barrel} have {@code @EnableScheduling}, as one of a profile that is not active would. */
+    @ParameterizedTest
+    @CsvSource({"com.acme.shop, false, false", "com.acme.shop, true, true", "io.barrel.shop, false, true"})
+    void scheduledLeaderOnlyMethodStopsOnlyAnApplicationThatNeverEnablesScheduling(
+            String packageName, boolean isTest, boolean starts) {
+        application(Unscheduled.class)
+                .withClassLoader(new FilteredClassLoader(isTest ? "nothing." : "org.springframework.test."))
+                .withInitializer(context -> AutoConfigurationPackages.register(
+                        (BeanDefinitionRegistry) context.getBeanFactory(), packageName))
+                .run(context -> {
+                    if (starts) {
+                        assertThat(context).hasNotFailed();
+                    } else {
+                        assertThat(context).getFailure().hasMessageContainingAll("Unscheduled.", "would never run");
+                    }
+                });
     }
 
     @Test
@@ -502,7 +524,7 @@ class StartChecksTests {
         void on() {}
     }
 
-    static class Unscheduled {
+    public static class Unscheduled {
         @Scheduled(fixedDelay = 1000)
         @LeaderOnly("e")
         void count() {}
