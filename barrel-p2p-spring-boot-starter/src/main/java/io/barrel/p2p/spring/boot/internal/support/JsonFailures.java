@@ -73,7 +73,8 @@ public final class JsonFailures {
     public static String loses(Class<?> type, List<String> fields, boolean writtenEmpty) {
         return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of its field "
                 + String.join(" and its field ", fields)
-                + ". Add getters, or make it a record. Make a field transient if it is not to be sent" + JACKSON_2;
+                + ". Add getters, or make it a record. Make a field that is not to be sent transient, or annotate"
+                + " it with @JsonIgnore" + JACKSON_2;
     }
 
     /** For a class with fields that are in its JSON, but that Jackson cannot set. */
