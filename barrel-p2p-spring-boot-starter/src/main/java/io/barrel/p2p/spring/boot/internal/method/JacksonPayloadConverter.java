@@ -46,10 +46,12 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     public JacksonPayloadConverter(JsonMapper mapper, BeanFactory beans) {
         this.check = new PayloadCheck(this, mapper, beans);
         this.mapper = mapper;
-        this.readingMapper = SingletonSupplier.of(
-                () -> readingBuilder().addModule(OrderedSets.of(mapper)).build());
-        this.sortingMapper = SingletonSupplier.of(
-                () -> readingBuilder().addModule(SortedSets.of(mapper)).build());
+        this.readingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
+                .addModule(OrderedSets.of(mapper))
+                .build());
+        this.sortingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
+                .addModule(SortedSets.of(mapper))
+                .build());
         this.partMapper = SingletonSupplier.of(() -> readingMapper
                 .obtain()
                 .rebuild()
@@ -58,10 +60,6 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
                 .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.SKIP))
                 .build());
         this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(check.refusingMapper()));
-    }
-
-    private JsonMapper.Builder readingBuilder() {
-        return FinalFields.setBy(JsonPayloadReader.builder(mapper), check::isSet);
     }
 
     /** The check of the types that this converter writes and reads. */

@@ -62,11 +62,8 @@ final class JsonShape {
     /** The fields that Jackson neither writes nor is told to ignore, as it would write them if it saw them. */
     final List<BeanPropertyWriter> unwritten = new ArrayList<>();
 
-    /** By their names in JSON: the final fields that Jackson writes as they are, but does not set. */
-    final Map<String, AnnotatedField> finalFields = new LinkedHashMap<>();
-
-    /** The fields that Jackson writes in any form, but does not set, although they are filled from outside. */
-    final List<AnnotatedField> unrestored = new ArrayList<>();
+    /** The names of the fields that Jackson writes, but cannot set, although they are filled from outside. */
+    final List<String> unrestored = new ArrayList<>();
 
     /** The types of the properties that are read, and of its keys or elements. */
     final List<JavaType> nested = new ArrayList<>();
@@ -107,11 +104,6 @@ final class JsonShape {
                 raw, fields.stream().map(field -> field.getMember().getName()).toList(), writtenEmpty);
     }
 
-    /** Whether Jackson sets a property, or that is not known. */
-    boolean isSettable(String property) {
-        return settable.test(property);
-    }
-
     /** Whether it is read with properties that a superclass lacks. */
     boolean hasFieldsBeyond(JsonShape superclass) {
         return written.keySet().stream().anyMatch(name -> settable.test(name) && !superclass.written.containsKey(name));
@@ -144,21 +136,7 @@ final class JsonShape {
         }
         for (AnnotatedField field : description.getClassInfo().fields()) {
             if (isFilledFromOutside(field) && isOnlyWritten(field, reads.obtain())) {
-                unrestored.add(field);
-            }
-        }
-        for (var property : description.findProperties()) {
-            BeanPropertyWriter writer = written.get(property.getName());
-            AnnotatedField field = property.getField();
-            if (writer != null
-                    && field != null
-                    && Modifier.isFinal(field.getModifiers())
-                    && !raw.isRecord()
-                    && writer.getType().equals(field.getType())
-                    && isStandard(writer)
-                    && !isSpecial(writer)
-                    && !isSettable(property.getName())) {
-                finalFields.put(property.getName(), field);
+                unrestored.add(field.getName());
             }
         }
     }

@@ -24,8 +24,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -44,7 +42,6 @@ public final class PayloadCheck {
     private final JacksonPayloadConverter converter;
     private final JsonMapper mapper;
     private final BeanFactory beans;
-    private final ApplicationClasses ofApplication;
     private final SingletonSupplier<JsonMapper> allFields;
     private final SingletonSupplier<JsonMapper> refusing;
     private final Map<Type, JsonShape> shapes = new ConcurrentHashMap<>();
@@ -58,7 +55,7 @@ public final class PayloadCheck {
         this.allFields = SingletonSupplier.of(() -> mapper.rebuild()
                 .changeDefaultVisibility(visibility -> visibility.withFieldVisibility(Visibility.ANY))
                 .build());
-        this.ofApplication = new ApplicationClasses(beans);
+        ApplicationClasses ofApplication = new ApplicationClasses(beans);
         this.refusing = SingletonSupplier.of(() -> LostFields.refusedBy(mapper, this::shape, ofApplication));
     }
 
@@ -107,33 +104,11 @@ public final class PayloadCheck {
         shapes(type).forEach(shape -> {
             if (shape.unreadable != null) {
                 report(shape.raw, shape.unreadable, received);
-            } else if (received) {
-                reportUnrestored(shape);
+            } else if (received && !shape.unrestored.isEmpty()) {
+                report(shape.raw, JsonFailures.doesNotRestore(shape.raw, shape.unrestored), true);
             }
         });
         return Optional.empty();
-    }
-
-    private void reportUnrestored(JsonShape shape) {
-        List<String> fields = shape.unrestored.stream()
-                .filter(field -> !shape.finalFields.containsValue(field) || !canSet(field))
-                .map(AnnotatedField::getName)
-                .toList();
-        if (!fields.isEmpty()) {
-            report(shape.raw, JsonFailures.doesNotRestore(shape.raw, fields), true);
-        }
-    }
-
-    /** Whether a property with a final field is set when its class is read. */
-    boolean isSet(JavaType type, String property) {
-        JsonShape shape = shape(type);
-        AnnotatedField field = shape.finalFields.get(property);
-        return field == null ? shape.isSettable(property) : canSet(field);
-    }
-
-    private boolean canSet(AnnotatedField field) {
-        return ofApplication.test(field.getDeclaringClass())
-                && shapes(field.getType()).allMatch(shape -> shape.unreadable == null);
     }
 
     /** The cause and the fix if nothing of a value would be stored, even if its class is that of a library. */

@@ -589,48 +589,9 @@ class PayloadCheckTests {
                 arguments(TwoConstructors.class, "no usable constructor"),
                 arguments(Limits.class, "Key deserializer"),
                 arguments(Rules.class, "$Rule is an interface"),
+                arguments(FinalField.class, "cannot set its field id"),
                 arguments(Flag.class, "cannot set its field isOn"),
-                arguments(Policy.class, "cannot set its field rules"));
-    }
-
-    abstract static class Stamped {
-        private final UUID id = UUID.randomUUID();
-
-        public UUID getId() {
-            return id;
-        }
-    }
-
-    static class Placed extends Stamped {
-        public final Cart cart = new Cart();
-        public final FinalField reference = new FinalField();
-    }
-
-    static class Policy {
-        public String name = "";
-        public final List<Rule> rules = new ArrayList<>(List.of(new Above(1)));
-    }
-
-    @Test
-    void finalFieldsArriveAsTheyWereSent() {
-        Placed sent = new Placed();
-        sent.cart.getItems().add("tea");
-
-        converter.check().require("The method", Placed.class, true);
-
-        assertThat(converter.convert(converter.write(sent, Placed.class), Placed.class))
-                .usingRecursiveComparison()
-                .isEqualTo(sent);
-        assertThat(problems.snapshot()).isEmpty();
-    }
-
-    @Test
-    void finalFieldThatCannotBeReadLeavesItsObjectReadable() {
-        Policy sent = new Policy();
-        sent.name = "refunds";
-
-        assertThat(converter.convert(converter.write(sent, Policy.class), Policy.class))
-                .hasFieldOrPropertyWithValue("name", "refunds");
+                arguments(Cart.class, "cannot set its field items"));
     }
 
     @ParameterizedTest
