@@ -2,7 +2,10 @@ package io.barrel.p2p.schedule;
 
 /** What a reminder was doing when it was cancelled, as far as this node knew. */
 public enum Cancelled {
-    /** It was waiting. If it was due at that very moment, it may still fire this once. */
+    /**
+     * It was waiting. It may still fire once if it was due at that very moment, or becomes due before the transaction
+     * that has cancelled it commits.
+     */
     WAITING,
     /** A handler was running, and continues. The reminder does not fire again, even if the handler fails. */
     RUNNING,

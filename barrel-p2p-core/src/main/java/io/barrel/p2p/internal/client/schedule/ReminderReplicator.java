@@ -61,21 +61,20 @@ public final class ReminderReplicator implements Capability {
     }
 
     /**
-     * Requests a neighbour to store an entry.
+     * Requests a neighbour to store entries. Without any, this finds whether a neighbour could.
      *
-     * @return completes when it is on its disk; fails with {@link NotCopiedException} if no neighbour confirms that
+     * @return completes when they are on its disk; fails with {@link NotCopiedException} if no neighbour confirms that
      */
-    public CompletionStage<Void> copy(ReplicaEntry entry) {
+    public CompletionStage<Void> copy(List<ReplicaEntry> entries) {
         return copy(
-                ReplicaCodec.encodeEntries(List.of(entry)),
+                ReplicaCodec.encodeEntries(entries),
                 neighbours.get().stream().limit(MAX_NEIGHBOURS).toList());
     }
 
     private CompletionStage<Void> copy(ByteBuffer entry, List<NodeId> to) {
         if (to.isEmpty()) {
             return CompletableFuture.failedFuture(new NotCopiedException(
-                    "The reminder is on the disk of this node, but no neighbour has acknowledged a copy on"
-                            + " its own disk"));
+                    "This node keeps the reminder, but no neighbour has acknowledged a copy on its own disk"));
         }
         return messaging
                 .request(to.get(0), ADDRESS, entry.duplicate(), REQUEST_TIMEOUT)

@@ -92,7 +92,7 @@ public final class RemindersClient implements Reminders, Capability {
     private final Executor jobs;
     private final NotRunning notRunning;
     private final FailureReporter failures;
-    private final Function<ReplicaEntry, CompletionStage<Void>> copies;
+    private final Function<List<ReplicaEntry>, CompletionStage<Void>> copies;
     private final Map<String, TopicHandler> topics = new ConcurrentHashMap<>();
     final RecurrenceReaders readers = new RecurrenceReaders();
 
@@ -109,7 +109,7 @@ public final class RemindersClient implements Reminders, Capability {
      * Creates a client without handlers.
      *
      * @param jobs calls handlers
-     * @param copies replicates an entry to the disk of another node
+     * @param copies replicates entries to the disk of another node
      */
     public RemindersClient(
             Supplier<Optional<? extends ClaimPort>> running,
@@ -117,7 +117,7 @@ public final class RemindersClient implements Reminders, Capability {
             Leases leases,
             Executor jobs,
             NotRunning notRunning,
-            Function<ReplicaEntry, CompletionStage<Void>> copies,
+            Function<List<ReplicaEntry>, CompletionStage<Void>> copies,
             FailureReporter failures) {
         this.running = running;
         this.deferred = new DeferredReminderCalls(running);
@@ -162,12 +162,17 @@ public final class RemindersClient implements Reminders, Capability {
         return new PreparedReminders(running, notRunning, pending, deferred, this::copy, failures);
     }
 
+    /** Completes if a neighbour can store the copy of a reminder now; fails as {@link #schedule} would if none can. */
+    public CompletionStage<Void> checkCopy() {
+        return copies.apply(List.of());
+    }
+
     private CompletionStage<Void> copy(String topic, String name) {
         ScheduleEntry entry = view().map(view -> view.topic(topic).get(name)).orElse(null);
         JobState state = entry == null ? null : entry.state();
         return entry == null || state == null
                 ? CompletableFuture.failedFuture(new NotCopiedException("The node has stopped in the meantime"))
-                : copies.apply(ScheduleCodec.encode(entry, state));
+                : copies.apply(List.of(ScheduleCodec.encode(entry, state)));
     }
 
     @Override

@@ -145,6 +145,15 @@ public record JobState(
                 : with(previous, OccurrenceState.of(due(), following, 0)).retried(until, AttemptState.NONE);
     }
 
+    /** Whether it waits for a retry without having been tried, as one that is {@link #heldBack} does. */
+    boolean isHeldBack() {
+        return isAwaitingRetry()
+                && notBefore > occurrence.scheduledFor()
+                && last == null
+                && occurrence.attempt() == 0
+                && attempt.equals(AttemptState.NONE);
+    }
+
     /** An operator wants the run interrupted. */
     JobState interrupted() {
         return new JobState(

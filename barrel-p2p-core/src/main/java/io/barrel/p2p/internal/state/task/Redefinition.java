@@ -76,6 +76,7 @@ public final class Redefinition {
     private static boolean repeatsAs(JobState before, JobState after) {
         String recurrence = before.definition().recurrence();
         return !before.isFinished()
+                && !before.isHeldBack()
                 && !recurrence.isEmpty()
                 && recurrence.equals(after.definition().recurrence());
     }

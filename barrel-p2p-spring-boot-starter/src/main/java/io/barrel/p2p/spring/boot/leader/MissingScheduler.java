@@ -3,13 +3,17 @@ package io.barrel.p2p.spring.boot.leader;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import org.slf4j.LoggerFactory;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -34,7 +38,7 @@ final class MissingScheduler {
         methods.stream()
                 .filter(method -> ScheduledInterval.of(method) != null)
                 .findFirst()
-                .filter(method -> AutoConfigurationPackages.get(beans).stream().noneMatch(name -> enables(beans, name)))
+                .filter(method -> !mayEnableScheduling(beans))
                 .ifPresent(method -> {
                     throw method.invalid(
                             "is @Scheduled, but would never run, because scheduling is not enabled",
@@ -42,23 +46,38 @@ final class MissingScheduler {
                 });
     }
 
-    /** Searches the whole domain of a package, such as {@code com.acme}, because other modules may be there. */
-    private static boolean enables(ConfigurableListableBeanFactory beans, String packageName) {
-        String domain = packageName.replaceFirst("^([^.]+)\\.([^.]+).*", "$1/$2");
+    private static boolean mayEnableScheduling(ConfigurableListableBeanFactory beans) {
         var classes = new PathMatchingResourcePatternResolver(beans.getBeanClassLoader());
         MetadataReaderFactory readers = MetadataReaderFactory.create(classes);
         try {
-            for (Resource file : classes.getResources("classpath*:" + domain + "/**/*.class")) {
-                if (readers.getMetadataReader(file)
-                        .getAnnotationMetadata()
-                        .isAnnotated(EnableScheduling.class.getName())) {
-                    return true;
+            for (String pattern : classFiles(beans)) {
+                for (Resource file : classes.getResources("classpath*:" + pattern + ".class")) {
+                    AnnotationMetadata type = readers.getMetadataReader(file).getAnnotationMetadata();
+                    if (type.isAnnotated(EnableScheduling.class.getName())) {
+                        return true;
+                    }
                 }
             }
             return false;
         } catch (IOException e) {
-            LoggerFactory.getLogger(MissingScheduler.class).debug("The classes of {} cannot be read", packageName, e);
+            LoggerFactory.getLogger(MissingScheduler.class).debug("The application's classes cannot be read", e);
             return true;
         }
+    }
+
+    /** The conditional classes of libraries, and the application's whole domain, such as {@code com.acme}. */
+    private static List<String> classFiles(ConfigurableListableBeanFactory beans) {
+        List<String> patterns = new ArrayList<>();
+        for (String source : ConditionEvaluationReport.get(beans)
+                .getConditionAndOutcomesBySource()
+                .keySet()) {
+            if (!source.contains("#") && !source.startsWith("org.springframework.")) {
+                patterns.add(ClassUtils.convertClassNameToResourcePath(source));
+            }
+        }
+        for (String name : AutoConfigurationPackages.get(beans)) {
+            patterns.add(name.replaceFirst("^([^.]+)\\.([^.]+).*", "$1/$2") + "/**/*");
+        }
+        return patterns;
     }
 }

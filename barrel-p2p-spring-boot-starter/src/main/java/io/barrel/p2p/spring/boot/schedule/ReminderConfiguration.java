@@ -7,6 +7,7 @@ import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
 import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
+import io.barrel.p2p.spring.boot.internal.support.HibernateFlush;
 import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
@@ -19,11 +20,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 
 /** Reminders, {@link ReminderListener} methods, and their section of the endpoint. */
 @Configuration(proxyBeanMethods = false)
+@ImportRuntimeHints(HibernateFlush.Hints.class)
 public final class ReminderConfiguration {
 
     @Bean(destroyMethod = "")

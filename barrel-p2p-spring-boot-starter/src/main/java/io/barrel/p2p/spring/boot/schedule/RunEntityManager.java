@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.spring.boot.internal.support.Getters;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -45,9 +46,7 @@ final class RunEntityManager {
     /** Returns a test of whether this thread has since selected another tenant; null if Hibernate has no tenants. */
     @Nullable
     BooleanSupplier watchTenant() {
-        Object sessions = RunTransaction.property(entityManager, "getSessionFactory");
-        Object resolver =
-                sessions == null ? null : RunTransaction.property(sessions, "getCurrentTenantIdentifierResolver");
+        Object resolver = Getters.call(entityManager, "getSessionFactory", "getCurrentTenantIdentifierResolver");
         if (resolver == null) {
             return null;
         }

@@ -2,8 +2,8 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.support.Getters;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -23,7 +23,6 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /** The transaction in which a method with {@code exactlyOnce} runs, and which its own {@code @Transactional} joins. */
@@ -64,8 +63,8 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
     /** The factory under which a manager of spring-orm binds its entity manager to the thread; null for others. */
     @Nullable
     Object entityManagerFactory() {
-        Object factory = property(targetOf(manager), "getEntityManagerFactory");
-        return factory == null ? property(targetOf(manager), "getSessionFactory") : factory;
+        Object factory = Getters.call(targetOf(manager), "getEntityManagerFactory");
+        return factory == null ? Getters.call(targetOf(manager), "getSessionFactory") : factory;
     }
 
     private static Object targetOf(Object manager) {
@@ -157,16 +156,6 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         if (manager instanceof DataSourceTransactionManager jdbc) {
             return jdbc.getDataSource();
         }
-        return property(manager, "getDataSource") instanceof DataSource managed ? managed : null;
-    }
-
-    /** Calls a public method without parameters; null if there is none. */
-    static @Nullable Object property(Object bean, String getterName) {
-        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), getterName);
-        if (getter == null) {
-            return null;
-        }
-        ReflectionUtils.makeAccessible(getter);
-        return ReflectionUtils.invokeMethod(getter, bean);
+        return Getters.call(manager, "getDataSource") instanceof DataSource managed ? managed : null;
     }
 }

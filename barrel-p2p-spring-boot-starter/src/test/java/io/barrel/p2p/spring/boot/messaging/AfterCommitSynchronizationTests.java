@@ -146,10 +146,10 @@ class AfterCommitSynchronizationTests {
 
         transaction.executeWithoutResult(outer -> {
             afterCompletion(() -> transaction.executeWithoutResult(inner -> {
-                way.apply(template, "joined");
+                assertThat(way.apply(template, "joined")).isCompleted();
                 sent.add("returned");
             }));
-            way.apply(template, "first");
+            assertThat(way.apply(template, "first")).isNotCompleted();
         });
 
         assertThat(sent).containsExactly("first=0", "joined=0", "returned");

@@ -17,7 +17,7 @@ public final class Ledger extends AbstractPlatformTransactionManager {
     private static final long serialVersionUID = 1L;
 
     private final transient Map<String, Integer> committed = new ConcurrentHashMap<>();
-    private boolean failing;
+    private transient Runnable onCommit = () -> {};
 
     public Ledger() {
         setNestedTransactionAllowed(true);
@@ -63,7 +63,14 @@ public final class Ledger extends AbstractPlatformTransactionManager {
 
     /** Every commit fails from now on, and nobody knows what became of it. */
     public void fail() {
-        failing = true;
+        onCommit(() -> {
+            throw new TransactionSystemException("the connection was lost");
+        });
+    }
+
+    /** From now on, an action stands for the time that the database takes to commit. It may throw. */
+    public void onCommit(Runnable action) {
+        onCommit = action;
     }
 
     @Override
@@ -94,9 +101,7 @@ public final class Ledger extends AbstractPlatformTransactionManager {
 
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
-        if (failing) {
-            throw new TransactionSystemException("the connection was lost");
-        }
+        onCommit.run();
         committed.putAll(((Writes) status.getTransaction()).values);
     }
 

@@ -48,8 +48,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
@@ -648,6 +650,18 @@ class RemindersInOutboxTests {
 
         assertThat(b.reminders.find("late", "a")).isPresent();
         assertThat(b.reminders.find("refused", "a")).isEmpty();
+    }
+
+    @Test
+    void transactionThatTimesOutBeforeItsRowsAreUpdatedIsRolledBack() {
+        assertThatExceptionOfType(QueryTimeoutException.class)
+                .isThrownBy(() -> inTransaction(() -> {
+                    a.schedule("a");
+                    ((ConnectionHolder) Objects.requireNonNull(TransactionSynchronizationManager.getResource(pool)))
+                            .setTimeoutInMillis(-1);
+                }));
+
+        assertThat(firedFromTheRows()).isEmpty();
     }
 
     @Test

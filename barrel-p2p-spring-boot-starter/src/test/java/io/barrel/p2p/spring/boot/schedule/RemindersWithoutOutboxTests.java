@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
+import io.barrel.p2p.schedule.NotCopiedException;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersFullException;
@@ -15,14 +16,17 @@ import io.barrel.p2p.spring.boot.messaging.Ledger;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -64,12 +68,13 @@ class RemindersWithoutOutboxTests {
         return fired;
     }
 
-    /** Schedules the reminder {@code a}, and runs an action just before the commit. */
+    /** Schedules the reminder {@code a}, and runs an action while the database commits. */
     private void commit(Reminder reminder, Runnable lastAction) {
-        transaction.executeWithoutResult(status -> {
-            reminders.schedule(TOPIC, "a", reminder);
-            beforeCommit(lastAction);
+        ledger.onCommit(() -> {
+            ledger.onCommit(() -> {});
+            lastAction.run();
         });
+        transaction.executeWithoutResult(status -> reminders.schedule(TOPIC, "a", reminder));
     }
 
     private void failCommit(Reminder reminder, Runnable lastAction) {
@@ -79,15 +84,6 @@ class RemindersWithoutOutboxTests {
                     throw new IllegalStateException("a constraint is violated");
                 }))
                 .withMessage("a constraint is violated");
-    }
-
-    private static void beforeCommit(Runnable action) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                action.run();
-            }
-        });
     }
 
     @ParameterizedTest(name = "{0} s after the name was last used")
@@ -108,10 +104,11 @@ class RemindersWithoutOutboxTests {
 
     @Test
     void reminderOfACallFromTheCommitSurvivesACrashToo() {
-        transaction.executeWithoutResult(status -> beforeCommit(() -> {
+        ledger.onCommit(() -> {
             reminders.schedule(TOPIC, "a", in(Duration.ZERO, "a"));
             cluster.crash(node);
-        }));
+        });
+        transaction.executeWithoutResult(status -> ledger.write("tea", 7));
         cluster.restart(node);
 
         assertThat(firedInTheEnd()).containsExactly("a");
@@ -225,6 +222,85 @@ class RemindersWithoutOutboxTests {
                 }));
 
         assertThat(firedInTheEnd()).containsExactly("not cancelled", "in doubt");
+    }
+
+    @ParameterizedTest(name = "SQL state {0}")
+    @CsvSource({"23505, false", "40001, false", "40003, true", "08006, true"})
+    void commitThatTheDatabaseHasRefusedIsNotInDoubt(String state, boolean fires) {
+        assertThatExceptionOfType(TransactionSystemException.class)
+                .isThrownBy(() -> commit(in(Duration.ZERO, "a"), () -> {
+                    throw new TransactionSystemException("JDBC commit failed", new SQLException("refused", state));
+                }));
+
+        assertThat(firedInTheEnd()).hasSize(fires ? 1 : 0);
+    }
+
+    @Test
+    void repeatingReminderDoesNotInheritTheHoldOfAnotherCaller() {
+        Reminder repeating = Reminder.every(Duration.ofSeconds(1));
+        failCommit(repeating, () -> {
+            cluster.advance(Duration.ofMillis(100));
+            other.schedule(TOPIC, "a", repeating);
+        });
+
+        cluster.advance(Duration.ofSeconds(5));
+
+        assertThat(fired).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    void stageOfAReminderForTwoNodesFailsWithoutASecond() {
+        Reminder copied = in(Duration.ofSeconds(30), "a").onTwoNodes();
+        transaction.executeWithoutResult(status ->
+                reminders.schedule(TOPIC, "a", copied).toCompletableFuture().join());
+        cluster.stop(cluster.node(1));
+
+        transaction.executeWithoutResult(status -> assertThatExceptionOfType(CompletionException.class)
+                .isThrownBy(reminders.schedule(TOPIC, "b", copied).toCompletableFuture()::join)
+                .withCauseInstanceOf(NotCopiedException.class));
+
+        assertThat(firedInTheEnd()).hasSize(2);
+    }
+
+    /** JPA takes the lock of a row when it flushes, within the commit. */
+    @Test
+    void transactionThatWaitsInItsFlushAppliesLast() {
+        inHibernate(() -> reminders.schedule(TOPIC, "a", in(Duration.ofSeconds(30), "a")), () -> {
+            cluster.advance(Duration.ofMillis(5));
+            other.cancel(TOPIC, "a");
+            cluster.advance(Duration.ofMillis(5));
+        });
+
+        assertThat(firedInTheEnd()).containsExactly("a");
+    }
+
+    @Test
+    void callsOfEntityListenersAreStoredTogetherAfterTheFlush() {
+        Reminders stored = node.p2p().reminders();
+        inHibernate(() -> {}, () -> {
+            List.of("a", "b").forEach(name -> reminders.schedule(TOPIC, name, in(Duration.ZERO, name)));
+            assertThat(stored.list(TOPIC)).isEmpty();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public int getOrder() {
+                    return HIGHEST_PRECEDENCE;
+                }
+
+                @Override
+                public void afterCommit() {
+                    cluster.crash(node);
+                }
+            });
+        });
+        cluster.restart(node);
+
+        assertThat(firedInTheEnd()).containsExactlyInAnyOrder("a", "b");
+    }
+
+    private static void inHibernate(Runnable calls, Runnable flush) {
+        HibernateLikeManager manager = new HibernateLikeManager(flush);
+        ThreadTransaction.postProcessor().postProcessBeforeInitialization(manager, "manager");
+        new TransactionTemplate(manager).executeWithoutResult(status -> calls.run());
     }
 
     @Test

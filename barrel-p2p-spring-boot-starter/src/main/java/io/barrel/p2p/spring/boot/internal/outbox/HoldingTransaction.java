@@ -27,7 +27,7 @@ final class HoldingTransaction extends ReminderTransaction {
         super(reminders, reporter);
     }
 
-    /** A call may come too late for {@link #beforeCommit}, as that of a JPA entity listener does. */
+    /** A call may come too late for {@link #beforeCommit}, as that of an entity listener of EclipseLink does. */
     @Override
     void record(Call<?> call) {
         if (committing) {
@@ -41,8 +41,8 @@ final class HoldingTransaction extends ReminderTransaction {
     }
 
     @Override
-    public void beforeCommit(boolean readOnly) {
-        super.beforeCommit(readOnly);
+    void beforeCommit() {
+        super.beforeCommit();
         hold(latest.values());
     }
 

@@ -8,12 +8,14 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * A transaction whose calls have rows in the outbox. Each is inserted at its call, because a call may come too late for
- * {@link #beforeCommit}, as that of a JPA entity listener does. Used by the thread of the transaction.
+ * {@link #beforeCommit}. Used by the thread of the transaction.
  */
 final class OutboxTransaction extends ReminderTransaction {
 
@@ -51,6 +53,17 @@ final class OutboxTransaction extends ReminderTransaction {
         }
         // The application may have rolled back to a savepoint that Spring does not know.
         return table.update(row(call), call.prepared.entry());
+    }
+
+    @Override
+    void beforeCommit() {
+        try {
+            super.beforeCommit();
+        } catch (TransactionTimedOutException e) {
+            // Spring would take it for a failure of the commit, and not roll back.
+            throw new QueryTimeoutException(e.getMessage(), e);
+        }
+        beforeCompletion = calls.size();
     }
 
     @Override

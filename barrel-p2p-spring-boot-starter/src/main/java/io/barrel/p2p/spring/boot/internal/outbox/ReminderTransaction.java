@@ -93,7 +93,7 @@ abstract class ReminderTransaction implements TransactionSynchronization {
 
     /** Takes part in a transaction. */
     final void join(ThreadTransaction transaction) {
-        committing = transaction.isCommitting();
+        committing = !transaction.beforeCommit(this::beforeCommit);
         transaction.onEnd(this::onEnd);
         TransactionSynchronizationManager.registerSynchronization(this);
     }
@@ -161,8 +161,7 @@ abstract class ReminderTransaction implements TransactionSynchronization {
      * Prepares each call again: delays count from now, and a transaction that has waited for the locks of another gets
      * the later timestamps. If this throws, the transaction is rolled back.
      */
-    @Override
-    public void beforeCommit(boolean readOnly) {
+    void beforeCommit() {
         committing = true;
         latest.clear();
         for (Call<?> call : calls) {

@@ -58,7 +58,9 @@ public final class TransactionalReminders implements Reminders {
             return node.schedule(topic, name, reminder);
         }
         node.check(reminder);
-        return this.<@Nullable Void>add(transaction, new Change(topic, name, reminder), afterCommit, found -> null);
+        CompletionStage<Void> stage =
+                this.<@Nullable Void>add(transaction, new Change(topic, name, reminder), afterCommit, found -> null);
+        return reminder.isOnTwoNodes() && !afterCommit ? node.checkCopy() : stage;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -37,14 +39,30 @@ public final class ThreadTransaction implements TransactionSynchronization {
         }
 
         @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            ThreadTransaction current = of(transaction);
+            if (current != null) {
+                current.committing = true;
+                current.beforeCommit.stream()
+                        .filter(callback -> !current.afterFlush(callback))
+                        .forEach(Runnable::run);
+            }
+        }
+
+        @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            ThreadTransaction current = of(transaction);
+            if (current != null && isRefusal(failure)) {
+                current.status = STATUS_ROLLED_BACK;
+            }
             afterRollback(transaction, failure);
         }
 
         @Override
         public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-            ThreadTransaction current = current();
-            if (current != null && transaction.equals(current.execution)) {
+            ThreadTransaction current = of(transaction);
+            if (current != null) {
+                current.runCallbacks();
                 current.unbind();
             }
         }
@@ -55,6 +73,7 @@ public final class ThreadTransaction implements TransactionSynchronization {
 
     private final @Nullable ThreadTransaction outer = current();
     private final Map<Object, Object> resources = new HashMap<>();
+    private final List<Runnable> beforeCommit = new ArrayList<>(0);
     private final Queue<IntConsumer> callbacks = new ArrayDeque<>(1);
     private boolean suspended;
     private boolean committing;
@@ -110,6 +129,18 @@ public final class ThreadTransaction implements TransactionSynchronization {
         return current;
     }
 
+    private static @Nullable ThreadTransaction of(TransactionExecution execution) {
+        ThreadTransaction current = current();
+        return current != null && execution.equals(current.execution) ? current : null;
+    }
+
+    /** Whether the database has refused a commit, for a deferred constraint or a conflict with another transaction. */
+    private static boolean isRefusal(@Nullable Throwable failure) {
+        return failure != null
+                && failure.getCause() instanceof SQLException refusal
+                && String.valueOf(refusal.getSQLState()).matches("23...|40(?!003)...");
+    }
+
     private static ThreadTransaction register(@Nullable TransactionExecution execution) {
         ThreadTransaction transaction = new ThreadTransaction(execution);
         TransactionSynchronizationManager.registerSynchronization(transaction);
@@ -130,9 +161,29 @@ public final class ThreadTransaction implements TransactionSynchronization {
         return resources;
     }
 
-    /** Whether its commit has begun. A synchronization that is registered now gets no {@code beforeCommit}. */
-    public boolean isCommitting() {
-        return committing;
+    /**
+     * Calls back as late as possible before the commit, when the transaction has all its locks. The callback may throw
+     * to roll it back. Returns false if it is too late for that.
+     */
+    public boolean beforeCommit(Runnable callback) {
+        if (committing) {
+            return afterFlush(callback);
+        }
+        if (execution != null) {
+            return beforeCommit.add(callback);
+        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                callback.run();
+            }
+        });
+        return true;
+    }
+
+    private boolean afterFlush(Runnable callback) {
+        return execution instanceof DefaultTransactionStatus spring
+                && HibernateFlush.after(spring.getTransaction(), callback);
     }
 
     /** Calls back once with the status of its end, in the order of these calls. The callback must not throw. */
@@ -141,7 +192,10 @@ public final class ThreadTransaction implements TransactionSynchronization {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int reported) {
-                    runCallbacks();
+                    // The listener learns why a commit has failed.
+                    if (status != STATUS_UNKNOWN || execution == null || !committing) {
+                        runCallbacks();
+                    }
                 }
             });
         }
@@ -172,7 +226,7 @@ public final class ThreadTransaction implements TransactionSynchronization {
 
     @Override
     public void beforeCommit(boolean readOnly) {
-        committing = true;
+        committing = execution == null;
     }
 
     /** A method that has only joined a transaction gets this callback too, and the status later if there is one. */

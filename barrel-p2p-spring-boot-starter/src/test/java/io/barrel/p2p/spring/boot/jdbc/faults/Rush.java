@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -55,11 +58,18 @@ public final class Rush implements Commands {
     private final P2pReminders reminders;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transactions;
+    private final ThreadLocal<Runnable> lastAction = ThreadLocal.withInitial(() -> () -> {});
 
-    Rush(P2pReminders reminders, JdbcTemplate jdbc, TransactionTemplate transactions) {
+    Rush(P2pReminders reminders, JdbcTemplate jdbc, JdbcTransactionManager manager) {
         this.reminders = reminders;
         this.jdbc = jdbc;
-        this.transactions = transactions;
+        this.transactions = new TransactionTemplate(manager);
+        manager.addListener(new TransactionExecutionListener() {
+            @Override
+            public void beforeCommit(TransactionExecution transaction) {
+                lastAction.get().run();
+            }
+        });
     }
 
     /** Starts one instance. */
@@ -132,14 +142,11 @@ public final class Rush implements Commands {
     }
 
     /** Is called last before the commit, and first after it. */
-    private static void watch(boolean commitFails, Consumer<Step> reach) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                reach.accept(Step.BEFORE_THE_COMMIT);
-                if (commitFails) {
-                    throw new Declined();
-                }
+    private void watch(boolean commitFails, Consumer<Step> reach) {
+        lastAction.set(() -> {
+            reach.accept(Step.BEFORE_THE_COMMIT);
+            if (commitFails) {
+                throw new Declined();
             }
         });
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
