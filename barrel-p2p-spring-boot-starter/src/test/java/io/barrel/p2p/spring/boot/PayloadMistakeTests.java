@@ -72,6 +72,14 @@ class PayloadMistakeTests {
 
     record Marker() {}
 
+    static class Parcel {
+        public int grams;
+    }
+
+    static class InsuredParcel extends Parcel {
+        public int cents;
+    }
+
     interface Billing {
         Marker bill(Customer customer);
     }
@@ -97,6 +105,9 @@ class PayloadMistakeTests {
 
         @ReminderListener("readable")
         void on(Customer payload) {}
+
+        @ReminderListener("parcel")
+        void on(Parcel payload) {}
     }
 
     @Component("prices")
@@ -214,6 +225,13 @@ class PayloadMistakeTests {
         done(reminders.schedule("readable", "a", LATER, new Unreadable("a")));
         done(reminders.schedule("readable", "b", LATER, new Marker()));
         done(reminders.schedule("elsewhere", "c", LATER, new Unreadable("c")));
+    }
+
+    @Test
+    void reminderThatItsListenerReadsAsASuperclassIsReported() {
+        done(app.context.getBean(P2pReminders.class).schedule("parcel", "a", LATER, new InsuredParcel()));
+
+        assertThat(reported()).contains("InsuredParcel");
     }
 
     @Test

@@ -35,9 +35,14 @@ final class ObjectFormat<T> implements VerifyingFormat<T>, CanonicalFormat<T> {
     private final @Nullable PayloadCheck check;
 
     ObjectFormat(PayloadWriter writer, PayloadConverter converter, Type type, Text text) {
+        this(writer, converter, converter, type, text);
+    }
+
+    private ObjectFormat(
+            PayloadWriter writer, PayloadConverter converter, PayloadConverter reader, Type type, Text text) {
         this.writer = writer;
         this.converter = converter;
-        this.payloads = new TypedPayloads(writer, converter, "the entry");
+        this.payloads = new TypedPayloads(writer, reader, "the entry");
         this.type = type;
         this.text = text;
         boolean verbatim = type == String.class || type == byte[].class || type == ByteBuffer.class;
@@ -48,6 +53,11 @@ final class ObjectFormat<T> implements VerifyingFormat<T>, CanonicalFormat<T> {
                         "A map of " + type.getTypeName() + " is refused, because " + reason + ".");
             });
         }
+    }
+
+    static ObjectFormat<?> ofKeys(PayloadWriter writer, PayloadConverter converter, Type type) {
+        PayloadConverter reader = converter instanceof JacksonPayloadConverter json ? json::convertKey : converter;
+        return new ObjectFormat<>(writer, converter, reader, type, Text.VERBATIM);
     }
 
     /** Whether the type is {@code Object}, or another supertype of {@code String}. */

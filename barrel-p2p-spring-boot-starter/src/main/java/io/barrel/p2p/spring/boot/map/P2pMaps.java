@@ -89,7 +89,7 @@ public final class P2pMaps {
 
     private <K, V> ReplicatedMap<K, V> open(String name, Type keys, Type values) {
         ObjectFormat<?> keyFormat =
-                keyFormats.computeIfAbsent(keys, type -> new ObjectFormat<>(writer, converter, type, Text.VERBATIM));
+                keyFormats.computeIfAbsent(keys, type -> ObjectFormat.ofKeys(writer, converter, type));
         // Live properties are read as String, whatever type their writer has declared.
         Text text = name.equals(LiveProperties.MAP) ? Text.VERBATIM : Text.SERIALIZED;
         ObjectFormat<V> valueFormat = new ObjectFormat<>(writer, converter, values, text);

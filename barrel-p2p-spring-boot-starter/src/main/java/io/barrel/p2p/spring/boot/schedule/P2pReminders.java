@@ -103,7 +103,10 @@ public final class P2pReminders {
         }
         try {
             if (listener != null) {
-                listener.of(bytes.asReadOnlyBuffer());
+                Object copy = listener.of(bytes.asReadOnlyBuffer());
+                if (check != null) {
+                    check.reportIfSliced(payload, copy);
+                }
             }
         } catch (PayloadException e) {
             throw new IllegalArgumentException(refusal + "its listener cannot read it: " + e.getMessage(), e);

@@ -18,6 +18,8 @@ import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import io.barrel.testsupport.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -199,6 +201,24 @@ class P2pMapsTests {
         ThrowingCallable put =
                 () -> maps.map("nulls", String.class, String.class).put("k", null);
         assertThatIllegalArgumentException().isThrownBy(put).withMessageContaining("must not be null");
+    }
+
+    record Slot(ZonedDateTime start) {}
+
+    @Test
+    void timeInAKeyStandsForItsInstantWhileAValueKeepsItsOffset() {
+        OffsetDateTime berlin = OffsetDateTime.parse("2025-03-01T00:30+01:00");
+        OffsetDateTime utc = berlin.withOffsetSameInstant(ZoneOffset.UTC);
+        ReplicatedMap<OffsetDateTime, OffsetDateTime> times =
+                maps.map("instants", OffsetDateTime.class, OffsetDateTime.class);
+        ReplicatedMap<Slot, String> slots = maps.map("slots", Slot.class, String.class);
+
+        done(times.put(berlin, berlin));
+        done(slots.put(new Slot(berlin.toZonedDateTime()), "first"));
+        done(slots.put(new Slot(utc.toZonedDateTime()), "second"));
+
+        assertThat(times.get(utc)).map(OffsetDateTime::toString).contains("2025-03-01T00:30+01:00");
+        assertThat(slots.snapshot()).containsExactly(Map.entry(new Slot(utc.toZonedDateTime()), "second"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
@@ -18,6 +19,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,10 +35,12 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
 
     private final JsonMapper mapper;
     private final SingletonSupplier<JsonMapper> readingMapper;
+    private final SingletonSupplier<JsonMapper> keyMapper;
     private final SingletonSupplier<JsonMapper> sortingMapper;
     private final SingletonSupplier<JsonMapper> partMapper;
     private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, JsonPayloadReader> keyReaders = new ConcurrentHashMap<>();
     private final Map<Type, JsonPayloadReader> sortingReaders = new ConcurrentHashMap<>();
     private final Map<Type, List<Type>> wildcards = new ConcurrentHashMap<>();
     private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
@@ -49,9 +53,10 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         this.readingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
                 .addModule(OrderedSets.of(mapper))
                 .build());
-        this.sortingMapper = SingletonSupplier.of(() -> JsonPayloadReader.builder(mapper)
-                .addModule(SortedSets.of(mapper))
-                .build());
+        this.keyMapper = SingletonSupplier.of(
+                () -> forKeys(mapper).addModule(OrderedSets.of(mapper)).build());
+        this.sortingMapper = SingletonSupplier.of(
+                () -> forKeys(mapper).addModule(SortedSets.of(mapper)).build());
         this.partMapper = SingletonSupplier.of(() -> readingMapper
                 .obtain()
                 .rebuild()
@@ -62,6 +67,13 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(check.refusingMapper()));
     }
 
+    /** A time in a key stands for its instant, so it is moved to the mapper's zone as the mapper says. */
+    private static JsonMapper.Builder forKeys(JsonMapper mapper) {
+        DateTimeFeature adjust = DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE;
+        return JsonPayloadReader.builder(mapper)
+                .configure(adjust, mapper.deserializationConfig().isEnabled(adjust));
+    }
+
     /** The check of the types that this converter writes and reads. */
     public PayloadCheck check() {
         return check;
@@ -69,16 +81,30 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
 
     @Override
     public @Nullable Object convert(ByteBuffer payload, Type type) {
+        return convert(payload, type, readers, this::reader);
+    }
+
+    /** Reads the key of a map. Its times are in the mapper's zone, so that the same instant is the same key. */
+    public @Nullable Object convertKey(ByteBuffer payload, Type type) {
+        return convert(
+                payload, type, keyReaders, key -> new JsonPayloadReader(keyMapper.obtain(), mapper.constructType(key)));
+    }
+
+    private @Nullable Object convert(
+            ByteBuffer payload,
+            Type type,
+            Map<Type, JsonPayloadReader> cache,
+            Function<Type, JsonPayloadReader> reader) {
         List<Type> readings = type instanceof Class ? List.of(type) : wildcards.computeIfAbsent(type, this::readings);
         try {
-            return readers.computeIfAbsent(readings.get(0), this::reader).read(payload);
+            return cache.computeIfAbsent(readings.get(0), reader).read(payload);
         } catch (DatabindException e) {
             // A map must not take the place of a subtype that is unknown here.
             if (readings.size() == 1 || (readings.get(0).equals(type) && !(e instanceof InvalidDefinitionException))) {
                 throw e;
             }
             try {
-                return readers.computeIfAbsent(readings.get(1), this::reader).read(payload);
+                return cache.computeIfAbsent(readings.get(1), reader).read(payload);
             } catch (DatabindException again) {
                 // The failure to read the bound names the cause. The failure with Object only says that a map has the
                 // wrong type.
@@ -121,7 +147,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
         }
     }
 
-    /** As {@link #convert}, but the elements of each set are sorted. For the keys of maps, which have no wildcards. */
+    /** As {@link #convertKey}, but the elements of each set are sorted. The type has no wildcards. */
     public @Nullable Object convertSorted(ByteBuffer payload, Type type) {
         return sortingReaders.computeIfAbsent(type, this::sortingReader).read(payload);
     }
@@ -140,6 +166,9 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
      */
     @Override
     public ByteBuffer write(@Nullable Object value, Type type) {
+        if (value != null && type instanceof Class<?> declared && declared != value.getClass()) {
+            check.reportIfDeclaredAs(value, declared);
+        }
         return ByteBuffer.wrap(
                 writers.computeIfAbsent(written(value, type), this::writer).writeValueAsBytes(value));
     }

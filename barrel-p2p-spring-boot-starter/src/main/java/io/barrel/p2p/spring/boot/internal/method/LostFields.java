@@ -1,7 +1,9 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonIdentityReference;
 import io.barrel.p2p.spring.boot.internal.support.LostStateException;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,11 +25,14 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.std.ReferenceTypeSerializer;
 import tools.jackson.databind.ser.std.StdContainerSerializer;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.MapType;
 
 /**
  * Refuses the classes that lose state. It gives each lost field a property that fails when it is written. So other
@@ -61,12 +66,51 @@ final class LostFields extends ValueSerializerModifier {
     public List<BeanPropertyWriter> orderProperties(
             SerializationConfig config, BeanDescription.Supplier description, List<BeanPropertyWriter> properties) {
         JsonShape shape = shapes.apply(description.getType());
-        List<BeanPropertyWriter> lost = shape.unwritten.stream()
-                .filter(field -> ofApplication.test(field.getMember().getDeclaringClass()))
-                .toList();
+        List<Field> lost = lost(shape);
         List<BeanPropertyWriter> all = new ArrayList<>(properties);
-        lost.forEach(field -> all.add(new Lost(field, field.getFullName(), shape.loses(lost))));
+        shape.hidden.stream()
+                .filter(field -> lost.contains(field.getMember().getMember()))
+                .forEach(field -> all.add(new Lost(field, field.getFullName(), shape.loses(lost))));
         return all;
+    }
+
+    @Override
+    public ValueSerializer<?> modifyCollectionSerializer(
+            SerializationConfig config,
+            CollectionType type,
+            BeanDescription.Supplier description,
+            ValueSerializer<?> serializer) {
+        return refusing(type, serializer);
+    }
+
+    @Override
+    public ValueSerializer<?> modifyMapSerializer(
+            SerializationConfig config,
+            MapType type,
+            BeanDescription.Supplier description,
+            ValueSerializer<?> serializer) {
+        return refusing(type, serializer);
+    }
+
+    private ValueSerializer<?> refusing(JavaType container, ValueSerializer<?> serializer) {
+        if (!ofApplication.test(container.getRawClass())) {
+            return serializer;
+        }
+        JsonShape shape = shapes.apply(container);
+        List<Field> lost = lost(shape);
+        return lost.isEmpty() ? serializer : new OnlyElements(serializer, shape.loses(lost));
+    }
+
+    private List<Field> lost(JsonShape shape) {
+        return shape.unwritten.stream()
+                .filter(field -> ofApplication.test(field.getDeclaringClass()))
+                .toList();
+    }
+
+    private static void refuse(JsonGenerator json, SerializationContext context, String reason) {
+        if (context.getAttribute(TOLERATED) == null) {
+            throw new LostStateException(json, reason);
+        }
     }
 
     /** The cause and the fix if such a mapper refuses a declared type, one of its subtypes, or a type within them. */
@@ -90,14 +134,42 @@ final class LostFields extends ValueSerializerModifier {
 
         @Override
         public void serializeAsProperty(Object bean, JsonGenerator json, SerializationContext context) {
-            if (context.getAttribute(TOLERATED) == null) {
-                throw new LostStateException(json, reason);
-            }
+            refuse(json, context, reason);
         }
 
         @Override
         public void serializeAsElement(Object bean, JsonGenerator json, SerializationContext context) {
             serializeAsProperty(bean, json, context);
+        }
+    }
+
+    private static final class OnlyElements extends ValueSerializer<Object> {
+
+        private final ValueSerializer<Object> elements;
+        private final String reason;
+
+        @SuppressWarnings("unchecked") // gets only the values that the serializer would get
+        OnlyElements(ValueSerializer<?> elements, String reason) {
+            this.elements = (ValueSerializer<Object>) elements;
+            this.reason = reason;
+        }
+
+        @Override
+        public ValueSerializer<?> createContextual(SerializationContext context, BeanProperty property) {
+            return new OnlyElements(elements.createContextual(context, property), reason);
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+            refuse(json, context, reason);
+            elements.serialize(value, json, context);
+        }
+
+        @Override
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializationContext context, TypeSerializer types) {
+            refuse(json, context, reason);
+            elements.serializeWithType(value, json, context, types);
         }
     }
 
@@ -118,6 +190,9 @@ final class LostFields extends ValueSerializerModifier {
             }
             ValueSerializer<?> serializer =
                     assigned != null ? assigned : context.findPrimaryPropertySerializer(type, property);
+            if (serializer instanceof OnlyElements container) {
+                return Optional.of(container.reason);
+            }
             if (serializer instanceof StdContainerSerializer<?> container && type.hasContentType()) {
                 return in(type.getContentType(), container.getContentSerializer(), property);
             }
@@ -130,7 +205,7 @@ final class LostFields extends ValueSerializerModifier {
                     : JsonShape.properties(serializer).stream().map(this::in);
             Stream<Optional<String>> ofSubtypes = assigned != null || !isPlain(property)
                     ? Stream.empty()
-                    : subtypes(type).map(subtype -> in(subtype, null, property));
+                    : JsonShape.subtypes(context, type).map(subtype -> in(subtype, null, property));
             return Stream.concat(own, ofSubtypes).flatMap(Optional::stream).findFirst();
         }
 
@@ -142,6 +217,7 @@ final class LostFields extends ValueSerializerModifier {
             return property.getMember() == null
                             || !ObjectUtils.isEmpty(property.getViews())
                             || property.getAnnotation(JsonIdentityReference.class) != null
+                            || property.getAnnotation(JsonFilter.class) != null
                     ? Optional.empty()
                     : in(
                             Objects.requireNonNullElse(property.getSerializationType(), property.getType()),
@@ -151,19 +227,6 @@ final class LostFields extends ValueSerializerModifier {
 
         private static boolean isPlain(@Nullable BeanProperty property) {
             return property == null || property.getAnnotation(JsonSerialize.class) == null;
-        }
-
-        private Stream<JavaType> subtypes(JavaType type) {
-            if (context.findTypeSerializer(type) == null) {
-                return Stream.empty();
-            }
-            SerializationConfig config = context.getConfig();
-            return config
-                    .getSubtypeResolver()
-                    .collectAndResolveSubtypesByClass(config, context.introspectClassAnnotations(type))
-                    .stream()
-                    .filter(subtype -> type.isTypeOrSuperTypeOf(subtype.getType()))
-                    .map(subtype -> context.constructType(subtype.getType()));
         }
     }
 }

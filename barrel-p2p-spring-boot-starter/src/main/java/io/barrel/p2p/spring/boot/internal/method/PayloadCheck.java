@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.spring.boot.internal.support.JsonFailures;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class PayloadCheck {
     private final JacksonPayloadConverter converter;
     private final JsonMapper mapper;
     private final BeanFactory beans;
+    private final ApplicationClasses ofApplication;
     private final SingletonSupplier<JsonMapper> allFields;
     private final SingletonSupplier<JsonMapper> refusing;
     private final Map<Type, JsonShape> shapes = new ConcurrentHashMap<>();
@@ -55,7 +57,7 @@ public final class PayloadCheck {
         this.allFields = SingletonSupplier.of(() -> mapper.rebuild()
                 .changeDefaultVisibility(visibility -> visibility.withFieldVisibility(Visibility.ANY))
                 .build());
-        ApplicationClasses ofApplication = new ApplicationClasses(beans);
+        this.ofApplication = new ApplicationClasses(beans);
         this.refusing = SingletonSupplier.of(() -> LostFields.refusedBy(mapper, this::shape, ofApplication));
     }
 
@@ -101,20 +103,38 @@ public final class PayloadCheck {
         } catch (RuntimeException | LinkageError e) {
             logger.debug("The type {} is checked only when it is written", type, e);
         }
-        shapes(type).forEach(shape -> {
-            if (shape.unreadable != null) {
-                report(shape.raw, shape.unreadable, received);
-            } else if (received && !shape.unrestored.isEmpty()) {
-                report(shape.raw, JsonFailures.doesNotRestore(shape.raw, shape.unrestored), true);
+        List<JsonShape> all = shapes(type).toList();
+        for (JsonShape shape : all) {
+            List<Field> lost = shape.unrestored.stream().filter(this::isOwn).toList();
+            if (received && !lost.isEmpty()) {
+                return Optional.of(shape.loses(lost));
             }
-        });
+        }
+        all.forEach(shape -> reportDoubts(shape, received));
         return Optional.empty();
+    }
+
+    private void reportDoubts(JsonShape shape, boolean received) {
+        List<Field> foreign = shape.lost(received).stream()
+                .filter(field -> shape.plainlyState.contains(field) && !isOwn(field))
+                .toList();
+        if (shape.unreadable != null) {
+            report(shape.raw, shape.unreadable, received);
+        } else if (!foreign.isEmpty()) {
+            report(shape.raw, shape.loses(foreign), true);
+        } else if (received && !shape.uncertain.isEmpty()) {
+            report(shape.raw, JsonFailures.doesNotRestore(shape.raw, shape.uncertain), true);
+        }
+    }
+
+    private boolean isOwn(Field field) {
+        return ofApplication.test(field.getDeclaringClass());
     }
 
     /** The cause and the fix if nothing of a value would be stored, even if its class is that of a library. */
     public Optional<String> refusalOfStored(Object value) {
         JsonShape shape = shape(value.getClass());
-        return shape.writtenEmpty ? Optional.of(shape.loses(shape.unwritten)) : Optional.empty();
+        return shape.writtenEmpty ? Optional.of(shape.loses(shape.lost(true))) : Optional.empty();
     }
 
     /** As {@link #refusalOfStored}, but also refuses a value that the type of its map cannot read. */
@@ -132,19 +152,32 @@ public final class PayloadCheck {
     }
 
     /** Reports a value, or an element of a collection, that is read as a superclass with fewer fields. */
-    private void reportIfSliced(@Nullable Object value, @Nullable Object copy) {
+    public void reportIfSliced(@Nullable Object value, @Nullable Object copy) {
         if (value instanceof Map<?, ?> sent && copy instanceof Map<?, ?> read) {
             reportIfSliced(sent.values(), read.values());
         } else if (value instanceof Collection<?> sent && copy instanceof Collection<?> read) {
             Iterator<?> copies = read.iterator();
             sent.forEach(element -> reportIfSliced(element, copies.hasNext() ? copies.next() : null));
-        } else if (value != null
-                && copy != null
-                && value.getClass() != copy.getClass()
-                && copy.getClass().isInstance(value)
+        } else if (value != null && copy != null) {
+            reportIfReadAs(value, copy.getClass());
+        }
+    }
+
+    /** Reports a value that is written for a superclass, if that is read without type information. */
+    void reportIfDeclaredAs(Object value, Class<?> declared) {
+        if (declared.isInstance(value) && shape(declared).slices) {
+            reportIfReadAs(value, declared);
+        }
+    }
+
+    /** Reports a value that loses fields as the given class, once for its own class. */
+    private void reportIfReadAs(Object value, Class<?> read) {
+        if (value.getClass() != read
+                && read.isInstance(value)
+                && !sliced.contains(value.getClass())
                 && sliced.add(value.getClass())
-                && shape(value.getClass()).hasFieldsBeyond(shape(copy.getClass()))) {
-            report(value.getClass(), JsonFailures.losesSubclass(value.getClass(), copy.getClass()), true);
+                && shape(value.getClass()).hasFieldsBeyond(shape(read))) {
+            report(value.getClass(), JsonFailures.losesSubclass(value.getClass(), read), true);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.springframework.core.KotlinDetector;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JacksonException.Reference;
@@ -29,6 +31,9 @@ public final class JsonFailures {
     /** A class that is written for Jackson 2 looks like one without its serializers and builder. */
     private static final String JACKSON_2 =
             ". Payloads use Jackson 3, so port any serializer, module or databind annotation of Jackson 2";
+
+    private static final String LEAVE_OUT =
+            ". Make a field that is not to be sent transient, or annotate it with @JsonIgnore";
 
     private JsonFailures() {}
 
@@ -70,18 +75,26 @@ public final class JsonFailures {
     }
 
     /** For a class with fields that Jackson neither writes nor is told to ignore. */
-    public static String loses(Class<?> type, List<String> fields, boolean writtenEmpty) {
-        return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of its field "
-                + String.join(" and its field ", fields)
-                + ". Add getters, or make it a record. Make a field that is not to be sent transient, or annotate"
-                + " it with @JsonIgnore" + JACKSON_2;
+    public static String loses(Class<?> type, List<Field> fields, boolean writtenEmpty) {
+        return type.getTypeName() + (writtenEmpty ? " is written as {}, and" : "") + " loses the value of "
+                + names(fields) + ". Add getters, or make it a record" + LEAVE_OUT + JACKSON_2;
+    }
+
+    /** For a collection or map with fields of its own. */
+    public static String writesOnlyElements(Class<?> type, List<Field> fields) {
+        return type.getTypeName() + " is written as its elements, and loses the value of " + names(fields)
+                + ". Use a record that holds the collection and the fields" + LEAVE_OUT;
     }
 
     /** For a class with fields that are in its JSON, but that Jackson cannot set. */
-    public static String doesNotRestore(Class<?> type, List<String> fields) {
-        return "Jackson writes a " + type.getTypeName() + ", but cannot set its field "
-                + String.join(" and its field ", fields)
-                + " when it reads one. Add a setter or a @JsonCreator, or make it a record" + JACKSON_2;
+    public static String doesNotRestore(Class<?> type, List<Field> fields) {
+        return "Jackson writes a " + type.getTypeName() + ", but cannot set " + names(fields)
+                + " when it reads one. Add a setter or a @JsonCreator for the property that is written, or make it a"
+                + " record" + LEAVE_OUT + JACKSON_2;
+    }
+
+    private static String names(List<Field> fields) {
+        return fields.stream().map(field -> "its field " + field.getName()).collect(Collectors.joining(" and "));
     }
 
     /** For a value that is read as a superclass. */

@@ -197,8 +197,8 @@ class GrownPayloadTests {
                 Arguments.of("19.9900000000", 19.99f),
                 Arguments.of("-0.0", -0.0),
                 Arguments.of("\"NaN\"", Double.NaN),
-                Arguments.of("2.82879384806159E17", 2.82879384806159E17),
-                Arguments.of("2.82879384806159008E17", 2.82879384806159E17));
+                Arguments.of("2.82879384806159E17", (double) 282_879_384_806_159_008L),
+                Arguments.of("2.82879384806159008E17", (double) 282_879_384_806_159_008L));
     }
 
     @ParameterizedTest

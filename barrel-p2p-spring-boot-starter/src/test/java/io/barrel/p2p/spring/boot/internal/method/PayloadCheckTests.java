@@ -818,8 +818,6 @@ class PayloadCheckTests {
     static class Renamed {
         private long cents;
         private Date created = new Date(0);
-        private String first = "a";
-        private String last = "b";
 
         public long getAmount() {
             return cents();
@@ -832,6 +830,11 @@ class PayloadCheckTests {
         public Instant getCreatedAt() {
             return created.toInstant();
         }
+    }
+
+    static class Combined {
+        private String first = "a";
+        private String last = "b";
 
         public String getName() {
             return first + " " + last;
@@ -911,6 +914,7 @@ class PayloadCheckTests {
         return Stream.of(
                 new AsText(hidden(5), List.of(hidden(5)), Optional.of(hidden(5))),
                 new PayloadCheckTests().new Inner(),
+                new Renamed(),
                 ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "sold"),
                 MediaType.APPLICATION_JSON);
     }
@@ -934,7 +938,7 @@ class PayloadCheckTests {
         tree.children.add(new Tree());
         tree.children.get(0).parent = tree;
         return Stream.of(
-                new Renamed(),
+                new Combined(),
                 new IgnoredAtAccessors(),
                 new Viewed(),
                 new Included(),
