@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.spring.boot.internal.method.FieldUses;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the beans that are given the cluster's API, and that only lazy initialization has left uncreated. Such a bean
@@ -91,10 +93,21 @@ final class LazyApiUsers implements BeanFactoryPostProcessor {
         return MergedAnnotations.from(element).isPresent(Lazy.class);
     }
 
-    /** A {@code @Bean} method can also use what its configuration class was given. */
     private static boolean isGivenApi(Method factory) {
         return hasApi(factory.getGenericParameterTypes())
-                || (!Modifier.isStatic(factory.getModifiers()) && isGivenApi(factory.getDeclaringClass()));
+                || (!Modifier.isStatic(factory.getModifiers())
+                        && isGivenApi(factory.getDeclaringClass())
+                        && readsApi(factory));
+    }
+
+    /** A {@code @Bean} method can also use what its configuration class was given. */
+    private static boolean readsApi(Method factory) {
+        Class<?> configuration = factory.getDeclaringClass();
+        FieldUses uses = new FieldUses(configuration);
+        return !uses.isKnown(configuration)
+                || uses.readBy(factory).stream()
+                        .map(name -> ReflectionUtils.findField(configuration, name))
+                        .anyMatch(field -> field != null && hasApi(field.getGenericType()));
     }
 
     private static boolean isGivenApi(Class<?> type) {

@@ -31,7 +31,7 @@ import tools.jackson.databind.util.ClassUtil;
  * Which fields of a class its methods read and assign, as its class files show. Names do not tell that:
  * {@code getAmount()} may return {@code cents}. Does not change after its construction.
  */
-final class FieldUses {
+public final class FieldUses {
 
     /** What the constructors assign to a field. If they differ, the later constant counts. */
     enum Origin {
@@ -65,7 +65,8 @@ final class FieldUses {
     /** By the name and descriptor of a method: the fields that it reads or assigns, and the methods that it calls. */
     private final Map<String, Set<String>> uses = new HashMap<>();
 
-    FieldUses(Class<?> type) {
+    /** Reads the class files of a type and its supertypes. */
+    public FieldUses(Class<?> type) {
         List<Class<?>> hierarchy = new ArrayList<>(ClassUtils.getAllInterfacesForClassAsSet(type));
         hierarchy.addAll(ClassUtil.findRawSuperTypes(type, null, true));
         this.owners = hierarchy.stream().map(Type::getInternalName).collect(Collectors.toSet());
@@ -87,12 +88,12 @@ final class FieldUses {
     }
 
     /** Whether there is a class file, which a generated class and a native image lack. */
-    boolean isKnown(Class<?> type) {
+    public boolean isKnown(Class<?> type) {
         return known.contains(type);
     }
 
     /** The names of the fields that a method reads, also through other methods of the class. */
-    Set<String> readBy(Method method) {
+    public Set<String> readBy(Method method) {
         Set<String> used = usedBy(method);
         used.removeIf(name -> name.contains("("));
         return used;

@@ -95,6 +95,11 @@ class LazyInitializationTests {
     record ByConfiguration(LeaderElection elections) {
 
         @Bean
+        Duration unrelated() {
+            throw new AssertionError("Nobody needs it");
+        }
+
+        @Bean
         Candidacy subject() {
             return elections.campaign("feed");
         }
