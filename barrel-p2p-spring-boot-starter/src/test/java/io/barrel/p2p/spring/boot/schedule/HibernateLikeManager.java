@@ -58,7 +58,11 @@ final class HibernateLikeManager extends AbstractPlatformTransactionManager {
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
         flush.run();
-        ((Transaction) status.getTransaction()).synchronizations.forEach(Synchronization::beforeCompletion);
+        try {
+            ((Transaction) status.getTransaction()).synchronizations.forEach(Synchronization::beforeCompletion);
+        } catch (RuntimeException e) {
+            throw new UnsupportedOperationException("Exception calling user Synchronization", e);
+        }
     }
 
     @Override

@@ -225,7 +225,7 @@ class RemindersWithoutOutboxTests {
     }
 
     @ParameterizedTest(name = "SQL state {0}")
-    @CsvSource({"23505, false", "40001, false", "40003, true", "08006, true"})
+    @CsvSource({"23505, false", "40001, false", "P0001, false", "40003, true", "08006, true"})
     void commitThatTheDatabaseHasRefusedIsNotInDoubt(String state, boolean fires) {
         assertThatExceptionOfType(TransactionSystemException.class)
                 .isThrownBy(() -> commit(in(Duration.ZERO, "a"), () -> {
@@ -295,6 +295,13 @@ class RemindersWithoutOutboxTests {
         cluster.restart(node);
 
         assertThat(firedInTheEnd()).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void failureAfterTheFlushKeepsItsClass() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> inHibernate(() -> reminders.cancel(TOPIC, "a"), () -> cluster.stop(node)))
+                .withMessageContaining("this node has stopped");
     }
 
     private static void inHibernate(Runnable calls, Runnable flush) {

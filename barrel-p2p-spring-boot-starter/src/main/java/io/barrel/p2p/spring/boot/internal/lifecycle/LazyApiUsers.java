@@ -105,9 +105,18 @@ final class LazyApiUsers implements BeanFactoryPostProcessor {
         Class<?> configuration = factory.getDeclaringClass();
         FieldUses uses = new FieldUses(configuration);
         return !uses.isKnown(configuration)
+                || Stream.of(configuration.getNestMembers()).anyMatch(inner -> createsInner(factory, inner))
                 || uses.readBy(factory).stream()
                         .map(name -> ReflectionUtils.findField(configuration, name))
                         .anyMatch(field -> field != null && hasApi(field.getGenericType()));
+    }
+
+    /** An inner or anonymous class can read the field later. */
+    private static boolean createsInner(Method factory, Class<?> inner) {
+        return factory.equals(inner.getEnclosingMethod())
+                || (inner.isMemberClass()
+                        && !Modifier.isStatic(inner.getModifiers())
+                        && factory.getReturnType().isAssignableFrom(inner));
     }
 
     private static boolean isGivenApi(Class<?> type) {

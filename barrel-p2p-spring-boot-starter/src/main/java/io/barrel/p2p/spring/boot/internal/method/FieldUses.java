@@ -54,11 +54,15 @@ public final class FieldUses {
     }
 
     private static final Pattern FRESH = Pattern.compile("now|random.*|currentTimeMillis|nanoTime");
+    private static final Pattern IMMUTABLE =
+            Pattern.compile("java/util/(List|Set|Map)\\.of|kotlin/collections/.*\\.(list|set|map)Of");
     private static final String ASSIGNS = "(assigns)";
+    private static final String DRAWS = "(draws)";
     private static final String COMPUTES = "(computes)";
 
     private final Set<String> owners;
     private final Set<String> constants = new HashSet<>();
+    private final Set<String> reassigned = new HashSet<>();
     private final Map<String, Origin> origins = new HashMap<>();
     private final Set<Class<?>> known = new HashSet<>();
 
@@ -108,6 +112,16 @@ public final class FieldUses {
     /** Whether a method does arithmetic, or joins strings. */
     boolean computes(Method method) {
         return usedBy(method).contains(COMPUTES);
+    }
+
+    /** Whether a method or constructor reads the clock or draws a random value. */
+    boolean draws(Member member) {
+        return usedBy(member).contains(DRAWS);
+    }
+
+    /** Whether a method that is no constructor assigns a field. */
+    boolean isReassigned(Field field) {
+        return reassigned.contains(field.getName());
     }
 
     /** Whether any code of the class reads or assigns a field. */
@@ -217,6 +231,8 @@ public final class FieldUses {
                 Origin origin = branched ? value.max(Origin.DERIVED) : value;
                 if (constructor) {
                     origins.merge(name, origin, (one, other) -> one.max(other).max(Origin.SHARED));
+                } else {
+                    reassigned.add(name);
                 }
                 if (!constructor || origin.compareTo(Origin.DERIVED) >= 0) {
                     used.add(ASSIGNS + name);
@@ -232,7 +248,13 @@ public final class FieldUses {
             if (owners.contains(owner)) {
                 used.add(name + descriptor);
             }
-            if (!name.equals("<init>")) {
+            if (FRESH.matcher(name).matches()) {
+                used.add(DRAWS);
+            }
+            if (IMMUTABLE.matcher(owner + "." + name).matches()) {
+                // Such a collection is as constant as its elements.
+                combine(Origin.LITERAL);
+            } else if (!name.equals("<init>")) {
                 boolean ofThis = opcode != Opcodes.INVOKESTATIC && owners.contains(owner);
                 combine(ofThis ? Origin.DERIVED : FRESH.matcher(name).matches() ? Origin.FRESH : Origin.SHARED);
             } else if (unconstructed > 0) {

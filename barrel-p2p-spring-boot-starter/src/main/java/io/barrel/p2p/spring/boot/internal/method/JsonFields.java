@@ -26,6 +26,8 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.bean.BuilderBasedDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
@@ -33,6 +35,7 @@ import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.AnnotatedWithParams;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.AnyGetterWriter;
 import tools.jackson.databind.ser.BeanPropertyWriter;
@@ -55,6 +58,10 @@ final class JsonFields {
     private static final Pattern TOOL = Pattern.compile(".*[.$]K?Logger|org\\.apache\\.commons\\.logging\\.Log"
             + "|java\\.util\\.concurrent\\.locks\\..*|java\\.time\\.format\\.DateTimeFormatter"
             + "|java\\.util\\.regex\\.Pattern|kotlin\\.text\\.Regex|java\\.beans\\.PropertyChangeSupport");
+
+    /** The immutable types whose constants are no literals. */
+    private static final Pattern VALUE = Pattern.compile("java\\.math\\..*|java\\.lang\\.(Boolean|Integer|Double)"
+            + "|java\\.time\\.(Duration|Period|ZoneId|ZoneOffset)|java\\.util\\.(Currency|Locale)");
 
     /** The types whose values differ between objects, even if no constructor is given them. */
     private static final Pattern INDIVIDUAL = Pattern.compile("java\\.util\\.(UUID|Date|Calendar)|java\\.sql\\..*"
@@ -170,18 +177,32 @@ final class JsonFields {
         boolean isGiven = origin == Origin.PARAMETER || (origin == Origin.DERIVED && isFilledBy(field, true));
         boolean built = reader instanceof BuilderBasedDeserializer;
         // The properties that are passed to code that fills the field.
-        List<String> sources = new ArrayList<>();
+        List<SettableBeanProperty> sources = new ArrayList<>();
         reader.properties().forEachRemaining(property -> {
             AnnotatedMember target = property.getMember() instanceof AnnotatedParameter parameter
                     ? parameter.getOwner()
                     : property.getMember();
             Member code = target == null ? null : target.getMember();
             if (built ? isGiven : code != null && uses.fills(code, field)) {
-                sources.add(property.getName());
+                sources.add(property);
             }
         });
+        ValueInstantiator creators = reader.getValueInstantiator();
+        AnnotatedWithParams creator =
+                creators.canCreateFromObjectWith() ? creators.getWithArgsCreator() : creators.getDefaultCreator();
+        if (isGiven && !built && creator != null && uses.fills(creator.getMember(), field)) {
+            // The creator may pass a value of its own to another constructor.
+            if (origin == Origin.PARAMETER && (uses.draws(creator.getMember()) || hasWiderConstructor(creator))) {
+                return Fate.UNCERTAIN;
+            } else if (sources.isEmpty() && !uses.isReassigned(field)) {
+                return Fate.FINE;
+            }
+        }
         if (!sources.isEmpty()) {
-            return written.keySet().containsAll(sources) ? Fate.FINE : Fate.UNCERTAIN;
+            return sources.stream().allMatch(this::isWritten) ? Fate.FINE : Fate.UNCERTAIN;
+        }
+        if (isFinal(annotated) && origin == Origin.LITERAL) {
+            return Fate.FINE;
         }
         boolean container = annotated.getType().isContainerType();
         if (!isFinal(annotated) || isGiven || (container && origin == Origin.NEW)) {
@@ -190,9 +211,20 @@ final class JsonFields {
         }
         return origin == Origin.FRESH
                         || INDIVIDUAL.matcher(field.getType().getName()).matches()
-                        || (container && !reader.getValueInstantiator().canCreateFromObjectWith())
+                        || (container && !creators.canCreateFromObjectWith())
                 ? Fate.UNCERTAIN
                 : Fate.FINE;
+    }
+
+    private boolean hasWiderConstructor(AnnotatedWithParams creator) {
+        return Stream.of(members.getRawType().getDeclaredConstructors())
+                .anyMatch(each -> !each.isSynthetic() && each.getParameterCount() > creator.getParameterCount());
+    }
+
+    /** Also under an alias, or in another case, which the mapper may accept. */
+    private boolean isWritten(SettableBeanProperty property) {
+        return Stream.concat(Stream.of(property.getFullName()), property.findAliases(context.getConfig()).stream())
+                .anyMatch(name -> written.keySet().stream().anyMatch(name.getSimpleName()::equalsIgnoreCase));
     }
 
     private boolean isFilledBy(Field field, boolean constructorWithParameters) {
@@ -213,7 +245,10 @@ final class JsonFields {
     private boolean isState(Field field) {
         Class<?> type = field.getType();
         boolean isMonitor = type == Object.class && field.getName().matches("(?i).*(lock|mutex|monitor)");
-        boolean isConstant = (type.isPrimitive() || type == String.class) && uses.origin(field) == Origin.LITERAL;
+        Origin origin = uses.origin(field);
+        boolean isConstant = type.isEnum() || VALUE.matcher(type.getName()).matches()
+                ? origin == Origin.SHARED || origin == Origin.NEW || origin == Origin.LITERAL
+                : origin == Origin.LITERAL;
         return !(Modifier.isFinal(field.getModifiers()) && (isMonitor || isConstant))
                 && !field.getName().matches(".*\\$.*|serialVersionUID")
                 && !TOOL.matcher(type.getName()).matches()

@@ -16,6 +16,8 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class HibernateFlush {
 
+    private static final String CALLS_BACK = "notifySynchronizationsBeforeTransactionCompletion";
+
     private HibernateFlush() {}
 
     /**
@@ -49,6 +51,12 @@ public final class HibernateFlush {
         ReflectionUtils.makeAccessible(register);
         ReflectionUtils.invokeMethod(register, hibernate, synchronization);
         return true;
+    }
+
+    /** Whether Hibernate is calling its synchronizations. It fails if one is added meanwhile. */
+    static boolean isCallingBack() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals(CALLS_BACK)));
     }
 
     /** Lets a native image do the same. */

@@ -52,7 +52,7 @@ public final class ThreadTransaction implements TransactionSynchronization {
         @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
             ThreadTransaction current = of(transaction);
-            if (current != null && isRefusal(failure)) {
+            if (current != null && (current.refusal != null || isRefusal(failure))) {
                 current.status = STATUS_ROLLED_BACK;
             }
             afterRollback(transaction, failure);
@@ -64,6 +64,10 @@ public final class ThreadTransaction implements TransactionSynchronization {
             if (current != null) {
                 current.runCallbacks();
                 current.unbind();
+                if (current.refusal != null && failure == null) {
+                    // Hibernate has wrapped it, and the application may retry by its class.
+                    throw current.refusal;
+                }
             }
         }
     };
@@ -75,6 +79,7 @@ public final class ThreadTransaction implements TransactionSynchronization {
     private final Map<Object, Object> resources = new HashMap<>();
     private final List<Runnable> beforeCommit = new ArrayList<>(0);
     private final Queue<IntConsumer> callbacks = new ArrayDeque<>(1);
+    private @Nullable RuntimeException refusal;
     private boolean suspended;
     private boolean committing;
     private int status = STATUS_UNKNOWN;
@@ -134,11 +139,11 @@ public final class ThreadTransaction implements TransactionSynchronization {
         return current != null && execution.equals(current.execution) ? current : null;
     }
 
-    /** Whether the database has refused a commit, for a deferred constraint or a conflict with another transaction. */
+    /** Whether the database has refused a commit, for a constraint, a trigger or a conflicting transaction. */
     private static boolean isRefusal(@Nullable Throwable failure) {
         return failure != null
                 && failure.getCause() instanceof SQLException refusal
-                && String.valueOf(refusal.getSQLState()).matches("23...|40(?!003)...");
+                && String.valueOf(refusal.getSQLState()).matches("(2[237]|P0)...|40(?!003)...");
     }
 
     private static ThreadTransaction register(@Nullable TransactionExecution execution) {
@@ -167,7 +172,7 @@ public final class ThreadTransaction implements TransactionSynchronization {
      */
     public boolean beforeCommit(Runnable callback) {
         if (committing) {
-            return afterFlush(callback);
+            return !HibernateFlush.isCallingBack() && afterFlush(callback);
         }
         if (execution != null) {
             return beforeCommit.add(callback);
@@ -183,7 +188,14 @@ public final class ThreadTransaction implements TransactionSynchronization {
 
     private boolean afterFlush(Runnable callback) {
         return execution instanceof DefaultTransactionStatus spring
-                && HibernateFlush.after(spring.getTransaction(), callback);
+                && HibernateFlush.after(spring.getTransaction(), () -> {
+                    try {
+                        callback.run();
+                    } catch (RuntimeException e) {
+                        refusal = e;
+                        throw e;
+                    }
+                });
     }
 
     /** Calls back once with the status of its end, in the order of these calls. The callback must not throw. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -105,6 +106,19 @@ class LazyInitializationTests {
         }
     }
 
+    record ByAnonymousClass(Roster roster) {
+
+        @Bean
+        InitializingBean subject() {
+            return new InitializingBean() {
+                @Override
+                public void afterPropertiesSet() {
+                    assertThat(roster).isNotNull();
+                }
+            };
+        }
+    }
+
     static class Unrelated {
 
         @Nullable
@@ -156,7 +170,7 @@ class LazyInitializationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ByParameter.class, ByConfiguration.class})
+    @ValueSource(classes = {ByParameter.class, ByConfiguration.class, ByAnonymousClass.class})
     void beanMethodThatIsGivenTheApiIsCalled(Class<?> configuration) {
         assertThat(singletonsOfRunner("configuration", configuration, false)).contains("subject");
     }

@@ -19,6 +19,8 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import java.beans.PropertyChangeSupport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -171,8 +173,51 @@ class JsonFieldsTests {
         public final long at = System.nanoTime();
     }
 
+    public static class Narrowing {
+        public final String id;
+        public final long cents;
+
+        @JsonCreator
+        public Narrowing(@JsonProperty("id") String id) {
+            this(id, 0);
+        }
+
+        public Narrowing(String id, long cents) {
+            this.id = id;
+            this.cents = cents;
+        }
+    }
+
+    abstract static class Typed {
+        private final String eventType;
+
+        Typed(String eventType) {
+            this.eventType = eventType;
+        }
+
+        public String getType() {
+            return eventType;
+        }
+    }
+
+    public static class Drawing extends Typed {
+        public Drawing() {
+            super(UUID.randomUUID().toString());
+        }
+    }
+
+    public static class Shipped extends Typed {
+        public final List<String> carriers = List.of("post");
+        private final BigDecimal vat = new BigDecimal("1.19");
+        private final RoundingMode rounding = RoundingMode.HALF_UP;
+
+        public Shipped() {
+            super("shipped");
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(classes = {OtherParameter.class, Identified.class, Stamped.class})
+    @ValueSource(classes = {OtherParameter.class, Identified.class, Stamped.class, Narrowing.class, Drawing.class})
     void fieldThatMayNotBeRestoredIsReported(Class<?> type) {
         assertThat(check.refusalOfType(type, true)).isEmpty();
         assertThat(problems.snapshot()).singleElement().asString().contains("cannot set its field");
@@ -313,6 +358,7 @@ class JsonFieldsTests {
     @ValueSource(
             classes = {
                 Deriving.class,
+                Shipped.class,
                 Snake.class,
                 Filtered.class,
                 Tools.class,
