@@ -9,6 +9,7 @@ import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
 import io.barrel.p2p.spring.boot.internal.outbox.TransactionalReminders;
 import io.barrel.p2p.spring.boot.internal.support.HibernateFlush;
 import io.barrel.p2p.spring.boot.internal.support.ThreadTransaction;
+import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import org.springframework.beans.factory.ObjectProvider;
@@ -34,7 +35,7 @@ public final class ReminderConfiguration {
     Reminders p2pReminders(BarrelP2p node, ObjectProvider<ReminderOutbox> outbox) {
         Reminders reminders = node.reminders();
         reminders.recurrences(CronRecurrence.KIND, CronRecurrence::parse);
-        return reminders instanceof RemindersClient client
+        return Transactions.areSupported() && reminders instanceof RemindersClient client
                 ? new TransactionalReminders(client, outbox.getIfAvailable())
                 : reminders;
     }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's reminders, whose changes follow the transaction of the calling thread. Works without spring-tx: then
- * there is none. Any thread may call it; it has no state of its own.
+ * The node's reminders, whose changes follow the transaction of the calling thread. Needs spring-tx.
+ * Any thread may call it; it has no state of its own.
  */
 public final class TransactionalReminders implements Reminders {
 

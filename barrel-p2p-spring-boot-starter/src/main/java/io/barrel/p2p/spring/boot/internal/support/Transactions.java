@@ -26,6 +26,11 @@ public final class Transactions {
         this.logger = logger;
     }
 
+    /** Whether spring-tx is on the class path. */
+    public static boolean areSupported() {
+        return PRESENT;
+    }
+
     /** Whether the current thread has the resources of a transaction, even of one that has just ended. */
     public static boolean isActive() {
         return PRESENT && ThreadTransaction.isActive();
