@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barrel.p2p.internal.base.concurrent.EarlyReads;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -18,8 +19,10 @@ import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,10 +111,10 @@ final class DeployedApplication extends SimApplication {
     @Nullable
     String read(EntryName key) {
         if (!key.isReminder()) {
-            return mapsReader
-                    .map(key.space(), MapFormat.TEXT, MapFormat.TEXT)
-                    .get(key.name())
-                    .orElse(null);
+            // The record judges a copy that is not synchronized too, as a listener would see it.
+            List<String> found = new ArrayList<>();
+            ReplicatedMap<String, String> map = mapsReader.map(key.space(), MapFormat.TEXT, MapFormat.TEXT);
+            return EarlyReads.allowIn(() -> map.get(key.name()).map(found::add).isPresent()) ? found.get(0) : null;
         }
         return remindersReader
                 .find(key.space(), key.name())
