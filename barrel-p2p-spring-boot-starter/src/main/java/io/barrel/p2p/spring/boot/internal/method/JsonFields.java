@@ -246,7 +246,7 @@ final class JsonFields {
         Class<?> type = field.getType();
         boolean isMonitor = type == Object.class && field.getName().matches("(?i).*(lock|mutex|monitor)");
         Origin origin = uses.origin(field);
-        boolean isConstant = type.isEnum() || VALUE.matcher(type.getName()).matches()
+        boolean isConstant = (type.isEnum() || VALUE.matcher(type.getName()).matches())
                 ? origin == Origin.SHARED || origin == Origin.NEW || origin == Origin.LITERAL
                 : origin == Origin.LITERAL;
         return !(Modifier.isFinal(field.getModifiers()) && (isMonitor || isConstant))
