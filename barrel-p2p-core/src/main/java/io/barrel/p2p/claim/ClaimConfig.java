@@ -14,9 +14,11 @@ public final class ClaimConfig implements PartConfig {
     public static final ClaimConfig DEFAULT = builder().build();
 
     private final Duration arrivalTimeout;
+    private final PartitionPolicy duringPartition;
 
     private ClaimConfig(Builder from) {
         this.arrivalTimeout = from.arrivalTimeout;
+        this.duringPartition = from.duringPartition;
     }
 
     /** Starts with the defaults. */
@@ -32,16 +34,36 @@ public final class ClaimConfig implements PartConfig {
         return arrivalTimeout;
     }
 
+    /**
+     * Which nodes work during a network partition.
+     *
+     * @since 0.1.0+10
+     */
+    public PartitionPolicy duringPartition() {
+        return duringPartition;
+    }
+
     /** Builds a {@link ClaimConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration arrivalTimeout = Duration.ofSeconds(20);
+        private PartitionPolicy duringPartition = PartitionPolicy.CONSISTENCY;
 
         private Builder() {}
 
         /** Sets {@link ClaimConfig#arrivalTimeout}; 20 s if not set. */
         public Builder arrivalTimeout(Duration arrivalTimeout) {
             this.arrivalTimeout = arrivalTimeout;
+            return this;
+        }
+
+        /**
+         * Sets {@link ClaimConfig#duringPartition}; {@link PartitionPolicy#CONSISTENCY} if not set.
+         *
+         * @since 0.1.0+10
+         */
+        public Builder duringPartition(PartitionPolicy duringPartition) {
+            this.duringPartition = duringPartition;
             return this;
         }
 
