@@ -37,6 +37,9 @@ final class LeaderOnlyExecutor implements Drainable {
      */
     private final Map<String, List<Candidacy>> candidacies = new ConcurrentHashMap<>();
 
+    /** Those of the candidacies that exist only for the methods. The others are beans of the application. */
+    private final Set<Candidacy> own = ConcurrentHashMap.newKeySet();
+
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final ElectionWait wait;
     private volatile @Nullable CompletableFuture<Void> finished;
@@ -74,15 +77,22 @@ final class LeaderOnlyExecutor implements Drainable {
                                 election,
                                 CandidacyOptions.builder().guarantee(guarantee).build())
                 : supplied;
+        if (supplied == null) {
+            own.add(candidacy);
+        }
         Subscription listening = candidacy.listen(leadership -> interruptFormer());
         change(election, entered -> entered.add(candidacy));
         return () -> {
             change(election, entered -> entered.remove(candidacy));
             listening.close();
-            if (supplied == null) {
-                candidacy.close();
-            }
+            closeIfOwn(candidacy);
         };
+    }
+
+    private void closeIfOwn(Candidacy candidacy) {
+        if (own.remove(candidacy)) {
+            candidacy.close();
+        }
     }
 
     /**
@@ -95,7 +105,7 @@ final class LeaderOnlyExecutor implements Drainable {
         if (leadership == null) {
             return method.skippedResult();
         }
-        Call call = new Call(leadership, method.interrupt());
+        Call call = new Call(method.election(), leadership, method.interrupt());
         calls.add(call);
         try {
             boolean begins = finished == null || CurrentLeadership.isOf(method.election());
@@ -154,9 +164,18 @@ final class LeaderOnlyExecutor implements Drainable {
         return all;
     }
 
+    /** No call begins here any more, so an election without calls is left at once, however long the stop takes. */
     private void completeIfIdle() {
         CompletableFuture<Void> all = finished;
-        if (all != null && calls.isEmpty()) {
+        if (all == null) {
+            return;
+        }
+        for (Candidacy candidacy : own) {
+            if (calls.stream().noneMatch(call -> call.election.equals(candidacy.election()))) {
+                closeIfOwn(candidacy);
+            }
+        }
+        if (calls.isEmpty()) {
             all.complete(null);
         }
     }
@@ -164,12 +183,14 @@ final class LeaderOnlyExecutor implements Drainable {
     /** A running call. */
     private static final class Call {
 
+        private final String election;
         private final Leadership leadership;
         private final boolean interrupt;
         private @Nullable Thread thread = Thread.currentThread();
         private boolean interrupted;
 
-        Call(Leadership leadership, boolean interrupt) {
+        Call(String election, Leadership leadership, boolean interrupt) {
+            this.election = election;
             this.leadership = leadership;
             this.interrupt = interrupt;
         }

@@ -19,6 +19,7 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -167,6 +168,39 @@ class LeaderOnlyTests {
             reports.write();
             assertThat(reports.ran()).hasSize(3);
         });
+    }
+
+    @Test
+    void stoppingNodeLeavesEachElectionWhenItsCallsHaveEnded() {
+        runner.withBean(Reports.class).withPropertyValues("app.election=feed").run(context -> {
+            elections.lead("rollup");
+            elections.lead("feed");
+            Reports reports = context.getBean(Reports.class);
+            CountDownLatch go = new CountDownLatch(1);
+            CompletableFuture<Void> running = CompletableFuture.runAsync(() -> reports.run(go));
+            await().atMost(AWAIT_TIMEOUT).until(() -> !reports.ran().isEmpty());
+
+            CompletionStage<Void> finished =
+                    context.getBean(LeaderOnlyExecutor.class).finish();
+            Set<String> duringTheCall = Set.copyOf(elections.candidacies.keySet());
+            go.countDown();
+
+            assertThat(duringTheCall).containsExactly("rollup");
+            assertThat(running).succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(finished).succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(elections.candidacies).isEmpty();
+        });
+    }
+
+    @Test
+    void stoppingNodeKeepsTheCandidacyOfTheApplicationForItsOtherWork() {
+        runner.withBean(Reports.class)
+                .withBean(Candidacy.class, () -> elections.campaign("rollup"))
+                .run(context -> {
+                    assertThat(context.getBean(LeaderOnlyExecutor.class).finish())
+                            .isCompleted();
+                    assertThat(elections.candidacies).containsOnlyKeys("rollup");
+                });
     }
 
     @Test
