@@ -36,6 +36,9 @@ public final class Lease {
     /** By the monotonic clock of the loop; null until it is granted. Volatile because the loop changes at a restart. */
     volatile @Nullable LeaseDeadlines deadlines;
 
+    /** Whether the request is to end as soon as it can. On the loop. */
+    boolean withdrawn;
+
     /** Until when the lock is held at most, and at least. */
     record LeaseDeadlines(long atMostUntil, long atLeastUntil) {}
 
@@ -67,6 +70,11 @@ public final class Lease {
         return token;
     }
 
+    /** Whether it needs a lease of the arbiter. */
+    boolean isExclusive() {
+        return exclusive != null;
+    }
+
     /**
      * Whether this node got the lock. Fails with {@link IllegalStateException} if there is no capacity for it, on this
      * node or in the cluster. A test that waits for it in virtual time lets that time pass.
@@ -95,7 +103,7 @@ public final class Lease {
     /**
      * Ends the lock, now or when its minimum duration is over.
      *
-     * @return {@link Result#REFUSED} if another node got the lock before its end
+     * @return {@link Result#REFUSED} if another node got the lock before its end, which an exclusive lock rules out
      */
     public CompletableFuture<Result> release() {
         // The lease goes first, so that it is free when the cluster grants the lock again.
@@ -130,7 +138,7 @@ public final class Lease {
         locks.post(machine -> machine.requests().cancel(this));
     }
 
-    /** Stops waiting for a leader. A request that may have been granted goes on. */
+    /** Stops waiting for a leader. A request that may have been granted goes on for 10 s at most. */
     public void withdraw() {
         locks.post(machine -> machine.requests().withdraw(this));
     }

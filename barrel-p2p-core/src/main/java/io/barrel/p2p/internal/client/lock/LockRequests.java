@@ -28,6 +28,9 @@ final class LockRequests {
     /** How long this node tries to cancel a request that may have been granted. */
     private static final long CANCEL_MILLIS = 600_000;
 
+    /** How long a withdrawn request waits for its reply: longer than a failover, and shorter than a stop may take. */
+    private static final long WITHDRAWN_MILLIS = 10_000;
+
     /** So shortly before the end, the holder does not write: the leader may have granted the lock again. */
     private static final long MARGIN_MILLIS = 1_000;
 
@@ -51,7 +54,7 @@ final class LockRequests {
     /** @param task null unless a scheduler asks */
     void acquire(Lease lease, long atMostMillis, long atLeastMillis, @Nullable String task) {
         String name = lease.name();
-        if (context.hasLeft()) {
+        if (context.hasLeft() || lease.withdrawn) {
             end(lease, Result.REFUSED);
         } else if (calls.size() >= Locks.MAX_CALLS) {
             fail(lease, Locks.MAX_CALLS + " other requests for locks wait on this node");
@@ -126,9 +129,10 @@ final class LockRequests {
     }
 
     void withdraw(Lease lease) {
+        lease.withdrawn = true;
         PendingLockRequest call = calls.get(lease);
         if (call != null && call.kind == Kind.ACQUIRE) {
-            call.withdrawn = true;
+            call.deadline = Math.min(call.deadline, context.now() + WITHDRAWN_MILLIS);
         }
     }
 
@@ -164,7 +168,7 @@ final class LockRequests {
             finish(call, Result.UNDECIDED);
         } else if (call.target != null) {
             return;
-        } else if (call.kind == Kind.ACQUIRE && ((call.withdrawn && !call.inDoubt) || context.hasLeft())) {
+        } else if (call.kind == Kind.ACQUIRE && ((call.lease.withdrawn && !call.inDoubt) || context.hasLeft())) {
             finish(call, Result.REFUSED);
         } else if (leader != null) {
             send(call, leader);
@@ -194,7 +198,13 @@ final class LockRequests {
         if (outcome == Outcome.DONE) {
             call.inDoubt = false;
             if (call.kind == Kind.ACQUIRE || call.kind == Kind.EXTEND) {
-                hold(call, reply);
+                hold(call, granted(reply));
+            }
+            finish(call, Result.DONE);
+        } else if (outcome == Outcome.REFUSED && call.lease.isExclusive() && remaining(call.lease) > 0) {
+            // The record may be of a grant that got no lease, as across a partition. Only the lease says who holds it.
+            if (call.kind == Kind.EXTEND) {
+                hold(call, call.atMostMillis);
             }
             finish(call, Result.DONE);
         } else if (outcome == Outcome.REFUSED && call.kind == Kind.RELEASE) {
@@ -217,10 +227,12 @@ final class LockRequests {
         }
     }
 
-    private void hold(PendingLockRequest call, LockReply reply) {
-        long remaining =
-                reply.records().stream().mapToLong(TimedRecord::remaining).max().orElse(0);
-        long atMostUntil = context.now() + remaining;
+    private static long granted(LockReply reply) {
+        return reply.records().stream().mapToLong(TimedRecord::remaining).max().orElse(0);
+    }
+
+    private void hold(PendingLockRequest call, long millis) {
+        long atMostUntil = context.now() + millis;
         call.lease.deadlines =
                 new Lease.LeaseDeadlines(atMostUntil, atMostUntil - call.atMostMillis + call.atLeastMillis);
         held.add(call.lease);

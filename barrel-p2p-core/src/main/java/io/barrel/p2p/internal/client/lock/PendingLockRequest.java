@@ -13,7 +13,6 @@ final class PendingLockRequest {
     final long atMostMillis;
     final long atLeastMillis;
     final @Nullable SchedulerTick tick;
-    final long deadline;
     final Consumer<Lease.Result> result;
 
     /** The node whose reply is awaited; null between attempts. */
@@ -26,7 +25,8 @@ final class PendingLockRequest {
     /** Whether an earlier attempt may have been applied. */
     boolean inDoubt;
 
-    boolean withdrawn;
+    /** When it is given up, by the monotonic clock. */
+    long deadline;
 
     PendingLockRequest(
             Kind kind,

@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.LeaseArbiter;
@@ -79,6 +81,45 @@ class ExclusiveLockTests {
         lock.unlock();
 
         cluster.assertFree(cluster.node(1));
+    }
+
+    /** The record of the other side's grant, which got no lease, is the newer one when the records meet. */
+    private SimpleLock lockThatTheOtherSideHasAskedFor() {
+        cluster.nodes.partition(cluster.decider(0));
+        cluster.advance(Duration.ofSeconds(30));
+        SimpleLock lock = cluster.take(cluster.node(0));
+        cluster.assertLocked(cluster.node(1));
+        cluster.nodes.heal();
+        cluster.nodes.awaitConnected();
+        cluster.advance(Duration.ofSeconds(30));
+        return lock;
+    }
+
+    @Test
+    void grantWithoutALeaseDoesNotCountAsASecondHolder() {
+        lockThatTheOtherSideHasAskedFor().unlock();
+
+        assertThat(cluster.node(0).p2p().problems().current())
+                .extracting(Problem::code)
+                .doesNotContain(ProblemCode.GUARANTEE_WEAKENED);
+        cluster.assertFree(cluster.node(1));
+    }
+
+    @Test
+    void grantWithoutALeaseDoesNotPreventAnExtension() {
+        assertThat(lockThatTheOtherSideHasAskedFor().extend(Duration.ofHours(1), Duration.ZERO))
+                .isPresent();
+
+        assertThat(leaseLeft()).isGreaterThan(LONG);
+    }
+
+    @Test
+    void lockThatAnOperatorHasFreedIsNotExtended() {
+        SimpleLock lock = cluster.take(cluster.node(0));
+
+        assertThat(cluster.node(0).p2p().locks().free(LockCluster.JOB).join()).isEqualTo(Lease.Result.DONE);
+
+        assertThat(lock.extend(LONG, Duration.ZERO)).isEmpty();
     }
 
     @Test

@@ -33,6 +33,30 @@ class LockFailoverTests {
 
     private static final Duration DAY = ofHours(23);
 
+    @Test
+    void requestThatNoLeaderAnswersEndsBeforeTheStopTimeout() {
+        try (LockCluster cluster = new LockCluster(6)) {
+            cluster.nodes.nodes().forEach(cluster::assertFree);
+            cluster.advance(ofSeconds(3));
+            TestNode stopping = cluster.node(5);
+            cluster.nodes.pause(cluster.node(0));
+            Lease request = stopping.p2p().locks().acquire(LockCluster.JOB, LONG, ZERO, null);
+            cluster.advance(ofSeconds(1));
+
+            request.withdraw();
+            for (int successor = 1; successor <= 4; successor++) {
+                cluster.advance(ofSeconds(3));
+                cluster.nodes.pause(cluster.node(successor));
+            }
+
+            assertThat(request.granted()).isCompletedWithValue(Lease.Result.UNDECIDED);
+            assertThat(request.ended()).isCompleted();
+            cluster.nodes.nodes().subList(0, 5).forEach(cluster.nodes::resume);
+            cluster.advance(ofSeconds(40));
+            cluster.assertFree(cluster.node(1));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void minimumDurationOutlastsARestartOfAllNodes(boolean crash) {
