@@ -10,7 +10,8 @@ public final class Redefinition {
 
     /**
      * A job has a new definition. A new recurrence counts from now on. An occurrence that was begun is finished first,
-     * and ticks of the former recurrence that are due by now run or count as missed.
+     * and ticks of the former recurrence that are due by now run or count as missed. A {@link ZoneChange} may
+     * take effect later.
      */
     public static JobState declared(JobState state, TaskDefinition other, long now) {
         String former = state.definition().recurrence();
@@ -22,7 +23,13 @@ public final class Redefinition {
                 ? state.occurrence().following()
                 : state.occurrence().scheduledFor();
         PreviousRecurrence open = control.previousRecurrence();
-        if (open != null && (first == 0 || first <= open.until())) {
+        ZoneChange move =
+                ZoneChange.between(open != null && open.until() > now ? open.text() : former, other.recurrence());
+        long last = state.isStarted() ? state.occurrence().scheduledFor() : state.lastFinishedTick();
+        PreviousRecurrence transition = move == null ? null : move.transition(last, first, now);
+        if (transition != null) {
+            open = transition;
+        } else if (open != null && open.first() <= now && (first == 0 || first <= open.until())) {
             // The recurrence has changed twice before any node caught up.
             open = new PreviousRecurrence(open.text(), open.first(), now);
         } else {
