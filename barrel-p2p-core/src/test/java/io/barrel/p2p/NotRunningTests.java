@@ -151,13 +151,11 @@ class NotRunningTests extends LocalNodesTest {
     void commandThatIsLostBeforeTheStartIsLogged() {
         BarrelP2p node = node("a", UnaryOperator.identity()).p2p;
 
-        node.schedules().pause("report");
         node.revocations().revoke(OTHER, "lost");
         node.membership().join("127.0.0.1:9");
 
         assertThat(logged.warnings())
                 .satisfiesExactly(
-                        line -> assertThat(line).startsWith("Cannot pause the job report: this node has not started"),
                         line -> assertThat(line).startsWith("Cannot revoke other@test: "),
                         line -> assertThat(line).startsWith("Cannot join 127.0.0.1:9: "));
     }

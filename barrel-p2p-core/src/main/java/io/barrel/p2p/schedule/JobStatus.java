@@ -79,7 +79,7 @@ public final class JobStatus {
 
     /**
      * When the job runs next: at its next tick, or earlier if another attempt is due. Empty if it will not run again,
-     * is paused or off, and for a moment after its recurrence has changed.
+     * is paused or off, during the initial delay of a new job, and for a moment after its recurrence has changed.
      */
     public Optional<Instant> next() {
         boolean paused = state.isBlockedByPause() || (state.control().paused() && state.runner() != null);

@@ -9,6 +9,11 @@ import java.util.concurrent.CompletionStage;
  * <p>Normally each occurrence runs once. If its node dies during the run, another node runs it again, with the same
  * {@link Occurrence#id}. During a network partition it runs on each side. Every node keeps the state of all jobs on
  * disk. So after all nodes have stopped, each job continues from the tick it had reached.
+ *
+ * <p>The operations {@link #runNow}, {@link #interrupt}, {@link #pause}, {@link #resume} and {@link #delete} need a
+ * synchronized node. On a job that this node has, they wait up to 30 s for that, and need no earlier run or election.
+ * Before the first start of the node, they complete immediately, and take effect when it is synchronized, before it
+ * runs any job. If such an operation is refused then, a warning is logged.
  */
 public interface Schedules {
 
@@ -26,8 +31,9 @@ public interface Schedules {
     /**
      * Schedules a job, to run on this node or another one that has it. May be called before the node starts. The
      * recurrence and the options of a job should be the same on all nodes. If they differ, those of the node that was
-     * started last apply, and nodes with others do not run the job. Only the timeout, the initial delay and the
-     * guarantee may differ. Unless {@link ScheduleConfig#isEnabled}, this {@linkplain #turnOff turns the job off}.
+     * started last apply, and nodes with others do not run the job, and report a problem if that lasts. Only the
+     * timeout, the backoff, the initial delay and the guarantee may differ. Unless {@link ScheduleConfig#isEnabled},
+     * this {@linkplain #turnOff turns the job off}.
      *
      * @param name 1 to {@value #MAX_NAME} bytes without control characters
      * @param recurrence the times at which the job runs
@@ -36,7 +42,7 @@ public interface Schedules {
      */
     ScheduledJob schedule(String name, Recurrence recurrence, JobOptions options, Job job);
 
-    /** All jobs that this node knows, ordered by name. */
+    /** All jobs that this node knows, ordered by name. Once it has been synchronized, they include all of its own. */
     List<JobStatus> jobs();
 
     /**
@@ -57,7 +63,7 @@ public interface Schedules {
      * @return completes when the request is on the disk of this node and is being replicated, not when the job has run.
      *     Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not
      *     synchronized; with {@link io.barrel.p2p.store.StoreException} if it cannot be written to disk now, although
-     *     it takes effect; with {@link IllegalStateException} if this node is not running
+     *     it takes effect; with {@link IllegalStateException} if this node has stopped
      */
     CompletionStage<Void> runNow(String name);
 

@@ -10,21 +10,27 @@ import io.barrel.p2p.schedule.JobOperationException;
 import io.barrel.p2p.schedule.JobOperationException.Reason;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What operators can do with a job, from a node that does not have it. */
+/** What operators can do with a job, from any node. */
 class JobOperationTests {
 
     private static final int OPERATOR = 2;
     private static final JobOptions ALL =
             JobOptions.builder().missed(Missed.ALL).build();
+
+    private static final JobOptions DELAYED =
+            JobOptions.builder().initialDelay(Duration.ofSeconds(20)).build();
 
     @AutoClose
     private final BlockingJobNodes nodes = new BlockingJobNodes(3);
@@ -190,10 +196,71 @@ class JobOperationTests {
     }
 
     @Test
-    void jobThatWasJustDeclaredCannotBeDeleted() {
-        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), occurrence -> {});
+    void jobIsKnownBeforeItsFirstElection() {
+        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), DELAYED, occurrence -> {});
 
+        assertThat(nodes.at(0).jobs.jobs()).extracting(JobStatus::name).containsExactly("job");
         assertRefused(nodes.at(0).jobs.delete("job"), Reason.DECLARED);
+        assertRefused(nodes.at(0).jobs.interrupt("job"), Reason.NOT_RUNNING);
+        nodes.await(nodes.at(0).jobs.resume("job"));
+    }
+
+    @Test
+    void runThatIsRequestedBeforeTheFirstElectionFollowsIt() {
+        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofDays(1)), DELAYED, nodes.recorded(0, run -> {}));
+
+        nodes.await(nodes.at(0).jobs.runNow("job"));
+        nodes.advance(60);
+
+        assertThat(nodes.runs).hasSize(1);
+        assertThat(nodes.at(OPERATOR).job().next()).isPresent();
+    }
+
+    @Test
+    void operationsOfAStartingNodeApplyInOrderBeforeItsFirstRun() {
+        nodes.stop(1);
+        Schedules jobs = nodes.start(1).jobs;
+        jobs.schedule("job", Recurrence.fixedDelay(Duration.ofSeconds(2)), nodes.recorded(1, occurrence -> {}));
+
+        List.of(jobs.pause("job"), jobs.resume("job"), jobs.pause("job")).forEach(nodes::await);
+        nodes.advance(30);
+
+        assertThat(nodes.runs).isEmpty();
+        assertThat(nodes.at(OPERATOR).job().pausedSince()).isPresent();
+        nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
+        nodes.advance(1);
+        assertThat(nodes.runs).hasSize(1);
+    }
+
+    @Test
+    void pauseOfAStartingNodeKeepsTheHistoryOfTheJob() {
+        have(2, occurrence -> {});
+        nodes.stop(1);
+        Schedules jobs = nodes.start(1).jobs;
+        jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), ALL, nodes.recorded(1, occurrence -> {}));
+
+        nodes.await(jobs.pause("job"));
+        nodes.advance(1);
+
+        assertThat(nodes.at(OPERATOR).job().pausedSince()).isPresent();
+        assertThat(nodes.at(OPERATOR).job().lastRuns()).hasSameSizeAs(nodes.runs);
+    }
+
+    @Test
+    void deletedJobThatIsDeclaredAgainCanBePausedAtOnce() {
+        have(2, occurrence -> {});
+        nodes.stop(0);
+        nodes.stop(1);
+        Schedules jobs = nodes.at(OPERATOR).jobs;
+        nodes.await(jobs.delete("job"));
+        nodes.runs.clear();
+
+        jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), DELAYED, nodes.recorded(OPERATOR, run -> {}));
+        nodes.await(jobs.pause("job"));
+        nodes.advance(60);
+
+        assertThat(nodes.runs).isEmpty();
+        assertThat(nodes.at(OPERATOR).job().pausedSince()).isPresent();
     }
 
     @Test

@@ -86,7 +86,7 @@ public sealed interface NodeInput extends ProtocolInput {
 
     /**
      * Commands for the replicated states of this node. Each leads to one {@link NodeEffects#onCommandCompleted}, before
-     * the call returns. What a state writes for several is broadcast together.
+     * the call returns unless it {@link StateCommand#mayWait}. What a state writes for several is broadcast together.
      *
      * @param backlog whether further calls wait for the loop
      */

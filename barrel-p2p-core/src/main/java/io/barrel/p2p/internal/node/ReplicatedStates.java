@@ -374,6 +374,7 @@ final class ReplicatedStates {
         executing = command;
         try {
             state.handle(new StateInput.Execute(command), now);
+            executing = command.mayWait() ? null : executing;
         } finally {
             if (--queuedCommands == 0) {
                 broadcast();

@@ -4,13 +4,16 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.base.text.EditDistance;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
+import io.barrel.p2p.internal.state.job.JobConflict;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.RunLimit;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -21,7 +24,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the problems of jobs and reminders. A job has one at most: the state in which its meter counts it. */
+/**
+ * Finds the problems of jobs and reminders. Besides a conflict, a job has one at most: the state in which its meter
+ * counts it.
+ */
 final class ScheduleProblems {
 
     /** Lets the only node that has a job restart. */
@@ -45,7 +51,8 @@ final class ScheduleProblems {
     }
 
     void register(Problems problems) {
-        problems.check(() -> schedules.jobs().stream().flatMap(this::ofRuns));
+        problems.check(() -> schedules.replicatedJobs().flatMap(this::ofRuns));
+        problems.check(() -> schedules.conflicts().map(ScheduleProblems::conflict));
         problems.check(UNATTENDED_GRACE_PERIOD, this::unattended);
         problems.check(this::delayed);
         problems.scan(Duration.ZERO, reminders::size, this::failed);
@@ -94,7 +101,8 @@ final class ScheduleProblems {
     }
 
     private Stream<Problem> unattended() {
-        return schedules.jobs().stream()
+        return schedules
+                .replicatedJobs()
                 .filter(job -> job.nodes().isEmpty() && shouldRun(job) && !job.isOverrunning() && isUpToDate())
                 .map(job -> ProblemCode.JOB_UNATTENDED.warning(
                         job.name(),
@@ -102,6 +110,23 @@ final class ScheduleProblems {
                         "Start a node that has it. If it was removed from the code of all instances, delete it in the"
                                 + " console or with DELETE /actuator/p2p/schedules/{job}; otherwise it is forgotten"
                                 + " after 7 days."));
+    }
+
+    private static Problem conflict(JobConflict conflict) {
+        int more = conflict.nodes().size() - 1;
+        return ProblemCode.JOB_CONFLICT.warning(
+                conflict.job(),
+                "This node does not run the job, because it defines it as " + describe(conflict.local()) + ", and "
+                        + conflict.nodes().get(0) + (more == 0 ? "" : " with " + Problem.count(more, "other node"))
+                        + " as " + describe(conflict.applied())
+                        + ". The definition changes whenever a node with the other one starts.",
+                "Give the job the same definition on all nodes, with a fixed time zone instead of the machine's, or"
+                        + " finish the rollout. If these are different jobs, give them different names.");
+    }
+
+    private static String describe(TaskDefinition job) {
+        return "'" + LogSafeText.of(job.recurrence()) + "' (missed " + job.missed() + ", attempts " + job.attempts()
+                + (job.notLaterMillis() == 0 ? "" : ", notLaterThan " + Duration.ofMillis(job.notLaterMillis())) + ")";
     }
 
     private Stream<Problem> delayed() {

@@ -69,6 +69,7 @@ public enum ProblemCode {
     JOB_FAILING("schedules"),
     JOB_OVERRUNNING("schedules"),
     JOB_UNATTENDED("schedules"),
+    JOB_CONFLICT("schedules"),
     REMINDERS_FAILED("reminders"),
     REMINDERS_OVERDUE("reminders"),
     REMINDERS_UNATTENDED("reminders"),

@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.task.FixedDelay;
+import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.PreviousRecurrence;
 import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TickPlan;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A job that this node's application has registered.
  *
- * <p>A {@code -planning} thread writes its volatile problem, and any thread reads it; the rest is immutable.
+ * <p>Any thread that computes a plan writes its volatile problem, and any thread reads it; the rest is immutable.
  */
 final class DeclaredJob implements ScheduledJob {
 
@@ -98,6 +99,15 @@ final class DeclaredJob implements ScheduledJob {
             problem = null;
         }
         return plan;
+    }
+
+    /** The state with which the job would begin now. With an initial delay, its first tick is not known yet. */
+    JobState initialState(long now, Function<String, Recurrence> reader) {
+        TickPlan plan = options.initialDelay().isZero()
+                ? plan(new ScheduleNotice.PlanRequested(name, 0, now, null), reader)
+                : null;
+        JobState state = JobState.newJob(definition);
+        return plan == null ? state : state.planned(plan);
     }
 
     Stream<Problem> problems() {

@@ -12,8 +12,10 @@ import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.job.JobConflict;
 import io.barrel.p2p.internal.state.job.JobOperations.Operation;
 import io.barrel.p2p.internal.state.job.JobScheduler;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
@@ -40,11 +42,14 @@ import io.barrel.p2p.schedule.Schedules;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,12 +67,15 @@ import org.slf4j.LoggerFactory;
  * Implements {@link Schedules}. Jobs stay registered across restarts of the node.
  *
  * <p>Any thread may call it; the loop delivers the notices, and jobs run on {@code -jobs} threads. The lock
- * {@code registrations} guards the limit, and keeps the commands for jobs in the order of their registration. Its
- * monitor guards the beginning of a retirement.
+ * {@code registrations} guards the limit and what waits for the first start, and keeps the commands for jobs in the
+ * order of their registration. Its monitor guards the beginning of a retirement.
  */
 public final class SchedulesClient implements Schedules, Capability {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.SchedulesClient");
+
+    /** Longer than the default time that a node waits for silent contacts. */
+    private static final long SYNC_WAIT_MILLIS = 30_000;
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Claims claims;
@@ -80,6 +88,9 @@ public final class SchedulesClient implements Schedules, Capability {
     private final RunMeters meters;
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
     private final Object registrations = new Object();
+    private final List<ScheduleCommand.Operate> earlyOperations = new ArrayList<>();
+    private boolean hasStarted;
+    private boolean applicationStarting;
     private RunLimit limit = RunLimit.NONE;
     private volatile Consumer<Problem> onProblem = problem -> {};
     private volatile Consumer<RunSkipped> onSkipped = run -> {};
@@ -178,15 +189,52 @@ public final class SchedulesClient implements Schedules, Capability {
 
     private CompletionStage<Void> operate(String name, Operation operation) {
         JobScheduler.NAMES.group(name);
-        String what = operation.name().toLowerCase(Locale.ROOT) + " the job " + name;
+        synchronized (registrations) {
+            if (!hasStarted && running.get().isEmpty() && earlyOperations.size() < MAX_JOBS) {
+                earlyOperations.add(new ScheduleCommand.Operate(name, operation, Long.MAX_VALUE));
+                // The caller may be the thread that is yet to start the node, so it must have nothing to wait for.
+                return CompletableFuture.completedFuture(null);
+            }
+        }
+        return operate(new ScheduleCommand.Operate(name, operation, has(name) ? SYNC_WAIT_MILLIS : 0));
+    }
+
+    private CompletableFuture<Void> operate(ScheduleCommand.Operate command) {
+        String what = command.operation().name().toLowerCase(Locale.ROOT) + " the job " + command.job();
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
             return CompletableFuture.failedFuture(new IllegalStateException(notRunning.warnAndMessage(what)));
         }
-        return node.submit(new ScheduleCommand.Operate(name, operation)).thenCompose(answer -> {
+        return node.submit(command).thenCompose(answer -> {
             JobOperationException.check(answer, what);
             return node.awaitStored(ScheduleReplica.NAME);
         });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // its caller has returned long ago
+    private void operateEarly(ScheduleCommand.Operate command) {
+        operate(command).exceptionally(failure -> {
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            log.atWarn().log("An operation from before the start of the node has failed. {}", cause.getMessage());
+            return null;
+        });
+    }
+
+    /** Lets the first runs wait for {@link #onApplicationStarted}. Call it before the node starts. */
+    public void onApplicationStarting() {
+        synchronized (registrations) {
+            applicationStarting = !hasStarted;
+        }
+    }
+
+    /** The application has had its chance to pause jobs. */
+    public void onApplicationStarted() {
+        synchronized (registrations) {
+            if (applicationStarting) {
+                applicationStarting = false;
+                submit(new ScheduleCommand.Starting(false));
+            }
+        }
     }
 
     private void withdraw(DeclaredJob job) {
@@ -212,35 +260,51 @@ public final class SchedulesClient implements Schedules, Capability {
 
     @Override
     public List<JobStatus> jobs() {
-        return running
-                .get()
-                .map(node -> node.state(ScheduleReplica.NAME, ScheduleReplica.class)
-                        .view()
-                        .jobs())
-                .orElse(Map.of())
-                .values()
-                .stream()
-                .flatMap(this::status)
-                .toList();
+        // Read before the entries: only a synchronized node knows that a job without one is new.
+        Optional<? extends ClaimPort> synced =
+                running.get().filter(node -> replica(node).sync().hasBeenSynchronized());
+        Map<String, JobStatus> all = new TreeMap<>();
+        replicatedJobs().forEach(job -> all.put(job.name(), job));
+        synced.ifPresent(node -> jobs.forEach((name, job) -> all.computeIfAbsent(
+                name, key -> status(name, job.initialState(node.wallMillis(), reader), ByteString.EMPTY))));
+        return List.copyOf(all.values());
+    }
+
+    /** The jobs that have an entry, ordered by name. Unlike {@link #jobs}, this calls no recurrence. */
+    public Stream<JobStatus> replicatedJobs() {
+        return running.get().stream()
+                .flatMap(node -> replica(node).view().jobs().values().stream())
+                .flatMap(this::status);
+    }
+
+    /** The jobs of this node that other nodes go on defining differently. */
+    public Stream<JobConflict> conflicts() {
+        return running.get().stream().flatMap(node -> replica(node).view().conflicts().stream());
+    }
+
+    private static ScheduleReplica replica(ClaimPort node) {
+        return node.state(ScheduleReplica.NAME, ScheduleReplica.class);
     }
 
     private Stream<JobStatus> status(ScheduleEntry job) {
         JobState state = job.state();
-        if (state == null || state.isDeletedJob()) {
-            return Stream.empty();
-        }
-        List<Participant> nodes =
-                claims.group(JobScheduler.NAMES.group(job.name())).participants();
+        return state == null || state.isDeletedJob()
+                ? Stream.empty()
+                : Stream.of(status(job.name(), state, job.runs()));
+    }
+
+    private JobStatus status(String name, JobState state, ByteString runs) {
+        List<Participant> nodes = claims.group(JobScheduler.NAMES.group(name)).participants();
         // Without nodes, nobody corrects the entry of a run whose node has died.
-        boolean overrunning = activeRuns.isOverrunning(key(job.name()))
+        boolean overrunning = activeRuns.isOverrunning(key(name))
                 || (!nodes.isEmpty()
                         && state.isOverrunning(
                                 running.get().map(ClaimPort::wallMillis).orElse(0L)));
-        return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes, overrunning));
+        return new JobStatus(name, state, runs, nodes, overrunning);
     }
 
     private long count(JobCondition condition) {
-        return jobs().stream().filter(job -> JobCondition.of(job) == condition).count();
+        return replicatedJobs().filter(job -> JobCondition.of(job) == condition).count();
     }
 
     private static ActiveRuns.Key key(String job) {
@@ -319,8 +383,18 @@ public final class SchedulesClient implements Schedules, Capability {
             if (!limit.equals(RunLimit.NONE)) {
                 limitRuns(limit);
             }
+            boolean holdsRuns = !hasStarted && (applicationStarting || !earlyOperations.isEmpty());
+            hasStarted = true;
+            if (holdsRuns) {
+                submit(new ScheduleCommand.Starting(true));
+            }
             jobs.values().forEach(job -> submit(job.declare()));
             turnedOff.forEach(name -> submit(new ScheduleCommand.TurnOff(name, true)));
+            earlyOperations.forEach(this::operateEarly);
+            earlyOperations.clear();
+            if (holdsRuns && !applicationStarting) {
+                submit(new ScheduleCommand.Starting(false));
+            }
         }
     }
 

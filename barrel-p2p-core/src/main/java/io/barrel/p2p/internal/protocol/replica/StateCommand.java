@@ -24,4 +24,9 @@ public interface StateCommand {
     default int size() {
         return 0;
     }
+
+    /** Whether its state may answer it during a later input. */
+    default boolean mayWait() {
+        return false;
+    }
 }

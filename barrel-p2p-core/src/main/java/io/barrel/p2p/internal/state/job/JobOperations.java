@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.state.job;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimView;
-import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.task.AttemptState;
 import io.barrel.p2p.internal.state.task.JobControlState;
 import io.barrel.p2p.internal.state.task.JobState;
@@ -13,7 +12,7 @@ import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.JobOperationException.Reason;
 import io.barrel.p2p.schedule.JobRun;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Applies operator commands on any node, by writing the job's entry. On the loop. */
 public record JobOperations(StatePorts ports, ScheduleEntryTable table, ClaimView claims) {
@@ -27,24 +26,38 @@ public record JobOperations(StatePorts ports, ScheduleEntryTable table, ClaimVie
         DELETE
     }
 
-    CommandResult apply(String job, Operation operation, boolean declaredHere) {
-        JobState state = table.state(job);
+    /** Applies an operation; {@code local} is null unless this node declares the job. */
+    CommandResult apply(String job, Operation operation, @Nullable LocalJob local) {
+        JobState state = state(job, local);
         if (!table.isSynchronized()) {
             return Reason.NOT_SYNCHRONIZED.answer();
         }
-        if (state == null || state.isDeletedJob()) {
-            // A job has no state until its first election.
-            return (operation == Operation.DELETE && declaredHere ? Reason.DECLARED : Reason.UNKNOWN_JOB).answer();
+        if (ports.clockIsWrong().getAsBoolean()) {
+            // The node may have learned that while the operation waited.
+            return CommandResult.WRONG_CLOCK;
         }
-        List<Participant> nodes = claims.group(JobScheduler.NAMES.group(job)).participants();
+        if (state == null || state.isDeletedJob()) {
+            return Reason.UNKNOWN_JOB.answer();
+        }
+        boolean hasNode = local != null
+                || !claims.group(JobScheduler.NAMES.group(job)).participants().isEmpty();
         long now = ports.wallMillis().getAsLong();
         return switch (operation) {
-            case RUN -> nodes.isEmpty() ? Reason.NO_NODE.answer() : run(job, state, now);
+            case RUN -> hasNode ? run(job, state, now) : Reason.NO_NODE.answer();
             case INTERRUPT -> table.requestInterrupt(job);
             case PAUSE -> pause(job, state, true, now);
             case RESUME -> pause(job, state, false, now);
-            case DELETE -> nodes.isEmpty() && !declaredHere ? delete(job, state, now) : Reason.DECLARED.answer();
+            case DELETE -> hasNode ? Reason.DECLARED.answer() : delete(job, state, now);
         };
+    }
+
+    /** A job that this node declares exists, even if no holder of its seat has written its entry yet. */
+    private @Nullable JobState state(String job, @Nullable LocalJob local) {
+        JobState state = table.state(job);
+        if (local != null && table.entry(job) == null) {
+            return JobState.newJob(local.definition);
+        }
+        return local != null && state != null && state.isDeletedJob() ? state.with(local.definition) : state;
     }
 
     /** The entry stays until it expires, so that no older copy comes back. */

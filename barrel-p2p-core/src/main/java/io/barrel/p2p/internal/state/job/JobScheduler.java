@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.state.job;
 
-import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
@@ -22,8 +21,10 @@ import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskRunner;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,6 +51,7 @@ public final class JobScheduler {
     private final LocalRuns runs;
     private final TaskRunner taskRunner;
     private final DisabledJobs turnedOff;
+    private final JobStartup startup;
 
     /** The state before a new revision, for jobs that have not been reviewed since. */
     private final Map<String, JobState> replaced = new HashMap<>();
@@ -84,6 +86,12 @@ public final class JobScheduler {
                 this::requestPlan,
                 outputs);
         this.turnedOff = new DisabledJobs(ports, table, claims, deadlines);
+        JobOperations operations = new JobOperations(ports, table, claims);
+        this.startup = new JobStartup(
+                table::isSynchronized,
+                ports.isStarting(),
+                command -> operations.apply(command.job(), command.operation(), jobs.get(command.job())),
+                outputs);
     }
 
     /** Sets the monotonic time of the current input, in milliseconds. */
@@ -140,8 +148,22 @@ public final class JobScheduler {
         return state != null && (state.control().off() || state.control().paused());
     }
 
-    public CommandResult operate(ScheduleCommand.Operate command) {
-        return new JobOperations(ports, table, claims).apply(command.job(), command.operation(), has(command.job()));
+    /** Takes the operations on jobs. */
+    public JobStartup startup() {
+        return startup;
+    }
+
+    /** Null unless the job has been on standby for longer than a rollout explains. */
+    public @Nullable JobConflict conflict(String name) {
+        LocalJob job = jobs.get(name);
+        if (job == null || job.standby == null || retiring || suspended) {
+            return null;
+        }
+        JobState state = table.state(name);
+        List<NodeId> nodes = job.standby.settledNodes(now);
+        return state == null || nodes.isEmpty()
+                ? null
+                : new JobConflict(name, job.definition, state.definition(), nodes);
     }
 
     /** An entry has replaced one with that state. */
@@ -213,12 +235,23 @@ public final class JobScheduler {
             }
             if (job.held) {
                 clearOffFlag(name);
-                taskRunner.runIfDue(job);
+                runIfDue(job);
             } else if (job.joined) {
                 taskRunner.runIfAssigned(job);
             }
         }
         wantLease(job, job.runsNext);
+    }
+
+    /** While the application starts, only a run that was asked for begins. */
+    private void runIfDue(LocalJob job) {
+        JobState state = table.state(job.name);
+        if (now >= startup.holdUntil() || (state != null && state.control().requested() != 0)) {
+            taskRunner.runIfDue(job);
+        } else {
+            job.runsNext = true;
+            deadlines.add(job.name, Math.min(startup.holdUntil(), now + CHECK_MILLIS));
+        }
     }
 
     /** The holder of the seat keeps the lease between runs, and leaves it to another node for an attempt there. */

@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 
 /** A local job on standby while other nodes have a later definition. Decides when to take it back. On the loop. */
@@ -19,6 +20,9 @@ final class JobStandby {
     /** A definition that is gone within this time and has never run is that of a failed release. */
     private static final long FAILED_RELEASE_MILLIS = 600_000;
 
+    /** A rollout has ended or is stuck if no node with the other definition has come or gone for this time. */
+    private static final long SETTLED_MILLIS = 300_000;
+
     private final StatePorts ports;
     private final long startedAtWall;
 
@@ -27,6 +31,11 @@ final class JobStandby {
 
     private long aloneSince = Long.MAX_VALUE;
     private boolean sawOthers;
+
+    /** The nodes with the other definition, and since when they have been the same. */
+    private List<NodeId> nodes = List.of();
+
+    private long nodesSince;
 
     JobStandby(StatePorts ports) {
         this.ports = ports;
@@ -42,9 +51,17 @@ final class JobStandby {
         if (others.stream().anyMatch(this::isUnsuspected)) {
             lastSeenWall = ports.wallMillis().getAsLong();
         }
+        List<NodeId> names = others.stream().map(Participant::node).toList();
+        nodesSince = names.equals(nodes) ? nodesSince : now;
+        nodes = names;
         sawOthers |= !others.isEmpty();
         aloneSince = others.isEmpty() ? Math.min(aloneSince, now) : Long.MAX_VALUE;
         return others.isEmpty() && now - aloneSince >= (sawOthers ? LEFT_ALONE_MILLIS : ALONE_MILLIS);
+    }
+
+    /** The nodes with the other definition; empty while a rollout may be in progress. */
+    List<NodeId> settledNodes(long now) {
+        return now - nodesSince >= SETTLED_MILLIS ? nodes : List.of();
     }
 
     private boolean isUnsuspected(Participant participant) {

@@ -34,8 +34,21 @@ public sealed interface ScheduleCommand extends StateCommand {
     /** A job is turned off on this node, or no longer is. */
     record TurnOff(String job, boolean off) implements ScheduleCommand {}
 
-    /** An operator asks for something. */
-    record Operate(String job, JobOperations.Operation operation) implements ScheduleCommand {}
+    /**
+     * An operator asks for something.
+     *
+     * @param waitMillis how long it waits for this node to be synchronized; {@link Long#MAX_VALUE} until the node stops
+     */
+    record Operate(String job, JobOperations.Operation operation, long waitMillis) implements ScheduleCommand {
+
+        @Override
+        public boolean mayWait() {
+            return waitMillis > 0;
+        }
+    }
+
+    /** The application is starting and may yet pause its jobs, or it has started. */
+    record Starting(boolean starting) implements ScheduleCommand {}
 
     /** This node no longer has a job. */
     record Withdraw(String job) implements ScheduleCommand {}

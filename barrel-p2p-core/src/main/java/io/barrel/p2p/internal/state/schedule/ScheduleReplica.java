@@ -201,7 +201,7 @@ public final class ScheduleReplica implements DurableState {
         if (input instanceof ReplicaInput replicaInput) {
             replica.handle(replicaInput, now);
         } else if (input instanceof StateInput.Execute submitted) {
-            effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
+            execute(submitted.command());
         } else if (input instanceof StateInput.Notified notified) {
             onNotice(notified.notice());
         } else if (input instanceof StateInput.MemberChanged) {
@@ -213,8 +213,11 @@ public final class ScheduleReplica implements DurableState {
         } else if (input instanceof StateInput.WakeUp) {
             wakeAt = Long.MAX_VALUE;
             retirement.onWakeUp();
-        } else if (input instanceof StateInput.Leaving || input instanceof StateInput.KeepTombstones) {
-            // Claims hand the seats over, and each entry says itself when it is archived.
+        } else if (input instanceof StateInput.Leaving) {
+            // Claims hand the seats over.
+            scheduler.startup().onLeaving();
+        } else if (input instanceof StateInput.KeepTombstones) {
+            // Each entry says itself when it is archived.
         } else {
             throw new UnhandledCaseException(input);
         }
@@ -224,12 +227,21 @@ public final class ScheduleReplica implements DurableState {
             scheduler.suspend(suspended).forEach(changed::addInBulk);
             reminders.suspend(suspended);
         }
+        scheduler.startup().check(now);
         // After a pause, runs wait for a neighbour: one that no peer learns of would be repeated after a failover.
         if (!ports.pauses().health().awaitsAcknowledgement()) {
             review();
             scheduleWakeup();
         }
-        wakeAt(retirement.nextBatchAt(now));
+        wakeAt(Math.min(retirement.nextBatchAt(now), scheduler.startup().nextCheckAt()));
+    }
+
+    private void execute(StateCommand command) {
+        if (command instanceof ScheduleCommand.Operate operate) {
+            scheduler.startup().submit(operate, now);
+        } else {
+            effects.emit(new StateOutput.CommandCompleted(command, apply(command)));
+        }
     }
 
     private void onNotice(StateNotice notice) {
@@ -298,10 +310,12 @@ public final class ScheduleReplica implements DurableState {
         } else if (command instanceof ScheduleCommand.TurnOff turnOff) {
             scheduler.turnOff(turnOff.job(), turnOff.off());
             changed.add(turnOff.job());
-        } else if (command instanceof ScheduleCommand.Operate operate) {
-            return scheduler.operate(operate);
+        } else if (command instanceof ScheduleCommand.Starting starting) {
+            scheduler.startup().setStarting(starting.starting());
+            scheduler.heldJobs().forEach(changed::addInBulk);
         } else if (command instanceof ScheduleCommand.Withdraw withdraw) {
             scheduler.withdraw(withdraw.job());
+            view.setConflict(withdraw.job(), null);
         } else if (command instanceof ScheduleCommand.Planned planned) {
             scheduler.onPlanned(planned.job(), planned.after(), planned.plan());
             changed.add(planned.job());
@@ -408,6 +422,7 @@ public final class ScheduleReplica implements DurableState {
             scopes.pullFromOtherScopes(job);
         }
         scheduler.review(job);
+        view.setConflict(job, scheduler.conflict(job));
         scopes.pushToOtherScopes(job, scheduler.has(job), isSynchronized());
     }
 

@@ -141,7 +141,7 @@ class ScheduleReplicaFuzzTests extends FuzzedState {
                         new StateInput.WakeUp(),
                         new StateInput.Execute(new ScheduleCommand.TurnOff(job, random.nextBoolean())),
                         new StateInput.Execute(new ScheduleCommand.Operate(
-                                job, random.any(List.of(JobOperations.Operation.values()))))));
+                                job, random.any(List.of(JobOperations.Operation.values())), 0))));
             default -> hostile.received(peer, lastSent);
         };
     }

@@ -11,9 +11,11 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.p2p.spring.boot.schedule.Cron;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
 import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The problems of jobs, reminders, elections and shards. */
 class WorkProblemTests extends ProblemRows {
@@ -84,6 +87,37 @@ class WorkProblemTests extends ProblemRows {
 
         begins("warning", "print");
         endsAfter("Start a node that has it", () -> b.start().node().schedules().schedule("print", DAILY, run -> {}));
+    }
+
+    @Row(ProblemCode.JOB_CONFLICT)
+    void nodesDefineAJobInDifferentZones() {
+        Recurrence utc = Cron.of("0 0 2 * * *", ZoneId.of("UTC"));
+        Instance a = cluster.start("a");
+        Instance b = cluster.start("b");
+        a.node().schedules().schedule("print", utc, run -> {});
+        absentOn(a);
+
+        b.node().schedules().schedule("print", Cron.of("0 0 2 * * *", ZoneId.of("Asia/Tokyo")), run -> {});
+
+        assertThat(begins("warning", "print")).contains("* UTC", "b@test", "* Asia/Tokyo");
+        endsAfter("a fixed time zone", () -> b.start().node().schedules().schedule("print", utc, run -> {}));
+    }
+
+    @Row(ProblemCode.JOB_CONFLICT)
+    void rolloutOfOtherAttemptsIsSlowAndThenStuck() {
+        List<Instance> all =
+                Stream.of("a", "b", "c", "d").map(name -> cluster.start(name)).toList();
+        all.forEach(old -> old.node().schedules().schedule("print", DAILY, run -> {}));
+        JobOptions once = JobOptions.builder().attempts(1).build();
+
+        for (Instance next : all.subList(1, 4)) {
+            next.start().node().schedules().schedule("print", DAILY, once, run -> {});
+            cluster.advance(Duration.ofMinutes(4));
+            absentOn(all.get(0));
+        }
+
+        assertThat(begins("warning", "print")).contains("attempts 10", "2 other nodes", "attempts 1)");
+        endsAfter("finish the rollout", () -> all.subList(1, 4).forEach(Instance::stop));
     }
 
     @Row(ProblemCode.JOB_OVERRUNNING)

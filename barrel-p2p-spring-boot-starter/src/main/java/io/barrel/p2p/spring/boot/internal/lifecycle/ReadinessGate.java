@@ -7,6 +7,7 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
+import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.store.SyncStatus;
@@ -62,6 +63,9 @@ public final class ReadinessGate implements DisposableBean {
         this.ownerContext = ownerContext;
         this.database = database;
         readiness.requireSynchronization(() -> usesState(ownerContext));
+        if (!application.isAccepting() && node.schedules() instanceof SchedulesClient jobs) {
+            jobs.onApplicationStarting();
+        }
     }
 
     /** Whether this context, or one that was asked about before, uses maps, reminders or jobs. Any thread. */
@@ -89,8 +93,11 @@ public final class ReadinessGate implements DisposableBean {
         }
     }
 
-    /** If the readiness is held, starts polling for when to release it. */
+    /** Lets jobs run, which a runner may have paused. If the readiness is held, polls for when to release it. */
     void afterReady() {
+        if (node.schedules() instanceof SchedulesClient jobs) {
+            jobs.onApplicationStarted();
+        }
         if (application.isHeld() && !watching.getAndSet(true)) {
             application.publishHold();
             watcher.newThread(this::releaseWhenAccepted).start();

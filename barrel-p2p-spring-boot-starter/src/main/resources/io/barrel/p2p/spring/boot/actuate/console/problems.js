@@ -8,6 +8,7 @@ const TITLES = {
     job_failing: "Job fails",
     job_overrunning: "Job runs too long",
     job_unattended: "Job without a node",
+    job_conflict: "Job defined differently",
     reminders_failed: "Reminders failed",
     reminders_overdue: "Reminders overdue",
     reminders_unattended: "Reminders without a listener",
