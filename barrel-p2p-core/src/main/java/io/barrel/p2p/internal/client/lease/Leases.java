@@ -144,7 +144,8 @@ public final class Leases implements Capability {
         return request(name, node.name() + "/" + instance + "/" + requests.incrementAndGet(), config.duration());
     }
 
-    void schedule(long delayMillis, Runnable task) {
+    /** As {@link Claims#schedule}. */
+    public void schedule(long delayMillis, Runnable task) {
         claims.schedule(delayMillis, task);
     }
 
@@ -248,7 +249,8 @@ public final class Leases implements Capability {
             problems.record(ProblemCode.GUARANTEE_WEAKENED.warning(
                     "shedlock",
                     "Locks are " + guarantee + " on " + node + " but not here, so they may have two holders.",
-                    "Finish the rolling update, or set barrel.p2p.shedlock.guarantee=exclusive on all nodes."));
+                    "Finish the rolling update, or give all nodes the same barrel.p2p.shedlock.guarantee and"
+                            + " barrel.p2p.claim.during-partition."));
         }
     }
 

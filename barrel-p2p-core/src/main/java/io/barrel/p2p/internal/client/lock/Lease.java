@@ -127,7 +127,7 @@ public final class Lease {
             acquired.thenAccept(result -> {
                 if (result == Result.DONE) {
                     // The cluster may have been asked only after the cancellation below.
-                    lease.releaseNow().thenRun(this::cancelGrant);
+                    lease.cancel().thenRun(this::cancelGrant);
                 }
             });
         }

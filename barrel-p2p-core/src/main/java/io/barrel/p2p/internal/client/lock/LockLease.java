@@ -14,9 +14,12 @@ import java.util.function.Function;
  * duration of the lock, as a row of ShedLock's table does: a task cannot be told that its lock has ended.
  *
  * <p>Any thread may call it, one call at a time; no method blocks, and no future fails. The thread that completes a
- * call of the arbiter writes the volatile end of the minimum duration.
+ * call of the arbiter writes the volatile times.
  */
 final class LockLease {
+
+    /** The time between two attempts to end a lease while the arbiter fails. */
+    private static final long RETRY_MILLIS = 2_000;
 
     private final Leases leases;
     private final LockPort node;
@@ -25,6 +28,9 @@ final class LockLease {
 
     /** Until when the lock is held even if it is released, by the monotonic clock. */
     private volatile long atLeastUntil = Long.MIN_VALUE;
+
+    /** When the lease ends by itself if the arbiter has applied every call, by the monotonic clock. */
+    private volatile long atMostUntil = Long.MIN_VALUE;
 
     /** The lease of the grant with that token to that node. */
     LockLease(Leases leases, LockPort node, String lock, NodeId holder, long token) {
@@ -38,7 +44,15 @@ final class LockLease {
         return hold(
                 atMostMillis,
                 atLeastMillis,
-                request -> leases.arbiter().acquire(request, 1).thenApply(OptionalLong::isPresent));
+                request -> leases.arbiter()
+                        .acquire(request, 1)
+                        .thenApply(OptionalLong::isPresent)
+                        .whenComplete((granted, failure) -> {
+                            if (failure != null) {
+                                // The arbiter may have granted it all the same.
+                                releaseLater();
+                            }
+                        }));
     }
 
     CompletableFuture<Result> extend(long atMostMillis, long atLeastMillis) {
@@ -48,6 +62,7 @@ final class LockLease {
     private CompletableFuture<Result> hold(
             long atMostMillis, long atLeastMillis, Function<LeaseRequest, CompletableFuture<Boolean>> call) {
         long sentAt = node.now();
+        atMostUntil = Math.max(atMostUntil, sentAt + atMostMillis);
         return call.apply(request(atMostMillis)).handle((granted, failure) -> {
             if (failure != null) {
                 leases.reportFailure(name, failure);
@@ -64,13 +79,35 @@ final class LockLease {
         });
     }
 
-    /** Ends the lease when its minimum duration is over. Returns whether the arbiter has answered. */
+    /**
+     * Ends the lease when its minimum duration is over, and returns whether the arbiter has answered. If not, it tries
+     * again, so that an outage does not block the lock for its maximum duration.
+     */
     CompletableFuture<Boolean> release() {
         long now = node.now();
         long until = atLeastUntil;
-        return now < until
+        CompletableFuture<Boolean> released = now < until
                 ? leases.arbiter().renew(request(until - now)).handle((renewed, failure) -> failure == null)
                 : releaseNow();
+        return released.thenApply(answered -> {
+            if (!answered) {
+                releaseLater();
+            }
+            return answered;
+        });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // releasing does not fail
+    private void releaseLater() {
+        if (node.now() + RETRY_MILLIS < atMostUntil) {
+            leases.schedule(RETRY_MILLIS, () -> release());
+        }
+    }
+
+    /** As {@link #release}, without the minimum duration. */
+    CompletableFuture<Boolean> cancel() {
+        atLeastUntil = Long.MIN_VALUE;
+        return release();
     }
 
     /** Ends the lease, if there is one. Returns whether the arbiter has answered. */

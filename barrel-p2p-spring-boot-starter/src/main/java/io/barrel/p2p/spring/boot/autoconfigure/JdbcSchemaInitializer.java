@@ -1,8 +1,11 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.internal.io.discovery.ThisHost;
 import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
+import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
@@ -56,6 +59,13 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton, AutoClo
             schema.require(table, "jdbc." + part + ".enabled");
             database.keys().watch(database.key(table));
         });
+        if (grantsLeases && config.get().parts().stream().noneMatch(JdbcSchemaInitializer::choosesAvailability)) {
+            schema.requireLeasePrivileges();
+        }
+    }
+
+    private static boolean choosesAvailability(PartConfig part) {
+        return part instanceof ClaimConfig claims && claims.duringPartition() == PartitionPolicy.AVAILABILITY;
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.file.FileTransfer;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.LeaseArbiter;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.path.Paths;
@@ -25,6 +27,7 @@ import io.barrel.p2p.spring.boot.schedule.ScheduleConfiguration;
 import io.barrel.p2p.store.Synchronization;
 import io.barrel.p2p.stream.Streams;
 import io.barrel.p2p.transport.DatagramRelay;
+import java.util.Objects;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -94,14 +97,23 @@ public final class P2pCapabilitiesAutoConfiguration {
     PropertiesCustomizer p2pLeaseProperties(
             LeaseProperties lease,
             ShedLockProperties locks,
+            ClaimProperties claims,
+            ObjectProvider<JdbcProperties> database,
             ObjectProvider<LeaseArbiter> arbiter,
             Environment environment) {
-        return builder -> builder.with(LeaseConfig.builder()
-                .arbiter(arbiter.getIfAvailable())
-                .duration(lease.duration())
-                .lockGuarantee(locks.guarantee())
-                .always(isAlwaysLeased(PropertyBindHandler.binder(environment), arbiter.getIfAvailable() != null))
-                .build());
+        return builder -> {
+            LeaseArbiter leases = arbiter.getIfAvailable();
+            boolean leasesLocks = leases != null
+                    && database.stream().anyMatch(JdbcProperties::enabled)
+                    && claims.duringPartition() == PartitionPolicy.CONSISTENCY;
+            builder.with(LeaseConfig.builder()
+                    .arbiter(leases)
+                    .duration(lease.duration())
+                    .lockGuarantee(Objects.requireNonNullElse(
+                            locks.guarantee(), leasesLocks ? Guarantee.EXCLUSIVE : Guarantee.BEST_EFFORT))
+                    .always(isAlwaysLeased(PropertyBindHandler.binder(environment), leases != null))
+                    .build());
+        };
     }
 
     /** Reads the properties itself, because those of the database have no bean while it is turned off. */

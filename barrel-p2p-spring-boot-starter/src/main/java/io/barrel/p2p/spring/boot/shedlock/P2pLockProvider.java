@@ -39,9 +39,9 @@ import org.springframework.util.function.SingletonSupplier;
  * crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns empty. While
  * the node is stopping, is stopped or has left its cluster, calls return empty at once.
  *
- * <p>Locks have the guarantee {@link io.barrel.p2p.leader.Guarantee#BEST_EFFORT}: in a network partition, each side may
- * have a holder. With {@code barrel.p2p.shedlock.guarantee=exclusive}, a lock also needs a lease, so there is never a
- * second holder before {@code lockAtMostFor} has elapsed, and none while the arbiter is down. Thread-safe.
+ * <p>With {@code barrel.p2p.jdbc.enabled}, locks are {@link io.barrel.p2p.leader.Guarantee#EXCLUSIVE} by default: a lock
+ * also needs a lease, so there is never a second holder before {@code lockAtMostFor} has elapsed, and none while the
+ * database is down. Without a lease, each side of a network partition may have a holder. Thread-safe.
  */
 public final class P2pLockProvider implements ExtensibleLockProvider, AutoCloseable {
 
@@ -182,8 +182,8 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             logger.atWarn()
                     .addKeyValue("lockName", name)
                     .log(
-                            "Lock {} could not be released, and is held until lockAtMostFor has elapsed. The task"
-                                    + " may have ended after its node had stopped",
+                            "Lock {} could not be released, because its node has stopped or the database fails. It is"
+                                    + " held until the node can release it, or lockAtMostFor has elapsed",
                             name);
         }
     }

@@ -276,16 +276,16 @@ class LimitProblemTests extends ProblemRows {
 
     @Row(ProblemCode.GUARANTEE_WEAKENED)
     void locksAreExclusiveOnOneNodeOnly() {
-        String exclusive = "barrel.p2p.shedlock.guarantee=exclusive";
+        String guarantee = "barrel.p2p.shedlock.guarantee";
         VirtualDatabase database = cluster.newDatabase();
-        Instance a = cluster.add("a").database(database).start(exclusive);
-        Instance b = cluster.add("b").database(database).start(exclusive);
+        Instance a = cluster.add("a").database(database).start();
+        Instance b = cluster.add("b").database(database).start();
         lock(a, "digest");
         lock(b, "report");
         absentOn(a);
-        lock(b.start("barrel.p2p.shedlock.guarantee"), "invoices");
+        lock(b.start(guarantee + "=best-effort"), "invoices");
         assertThat(begins("warning", "shedlock")).contains("b@test");
-        endsAfter(exclusive, () -> lock(b.start(exclusive), "rollup"));
+        endsAfter(guarantee, () -> lock(b.start(guarantee), "rollup"));
     }
 
     @Row(ProblemCode.GUARANTEE_WEAKENED)
@@ -300,7 +300,7 @@ class LimitProblemTests extends ProblemRows {
     @Row(ProblemCode.DATABASE_FAILING)
     void rowsOfFreeLocksCannotBeDeleted() {
         VirtualDatabase database = cluster.newDatabase();
-        Instance a = cluster.add("a").database(database).start("barrel.p2p.shedlock.guarantee=exclusive");
+        Instance a = cluster.add("a").database(database).start();
         lock(a, "first");
         database.jdbc().execute("""
                 insert into p2p_lease select cluster_name, 'lock:' || x, '', '', 'a', x + 1, 0, 0

@@ -2,6 +2,11 @@ package io.barrel.p2p.spring.boot.shedlock;
 
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -19,7 +24,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AutoClose;
@@ -36,6 +43,9 @@ class ExclusiveLockTests {
     private final DataSource dataSource = new DriverManagerDataSource(TestDatabase.H2.newDatabase());
     private final Database database = new Database(dataSource, () -> null, "p2p_", () -> "shop");
     private final Set<Integer> partitioned = new HashSet<>();
+
+    /** The nodes that are cut off from the database while it grants their next lease. */
+    private final Set<Integer> losesReply = new HashSet<>();
 
     @AutoClose
     private final LockCluster cluster = new LockCluster(LockCluster.builder(3)
@@ -57,7 +67,18 @@ class ExclusiveLockTests {
         JdbcLeaseArbiter arbiter = new JdbcLeaseArbiter(new Database(network, () -> null, "p2p_", () -> "shop"), LONG);
         // It then keeps no connection.
         arbiter.close();
-        return arbiter;
+        LeaseArbiter connected = mock(LeaseArbiter.class, delegatesTo(arbiter));
+        willAnswer(call -> {
+                    CompletionStage<OptionalLong> reply = arbiter.acquire(call.getArgument(0), call.getArgument(1));
+                    if (losesReply.remove(index)) {
+                        partitioned.add(index);
+                        throw new IllegalStateException("the connection was reset");
+                    }
+                    return reply;
+                })
+                .given(connected)
+                .acquire(any(), anyLong());
+        return connected;
     }
 
     @BeforeEach
@@ -147,6 +168,34 @@ class ExclusiveLockTests {
                 .containsExactly(new LeaseUnavailable("lock:job", "arbiter_failed"));
         partitioned.clear();
         cluster.assertFree(cluster.node(0));
+    }
+
+    @Test
+    void leaseThatCouldNotBeReleasedEndsWithTheOutage() {
+        SimpleLock lock = cluster.take(cluster.node(0));
+        partitioned.add(0);
+        lock.unlock();
+        cluster.advance(Duration.ofSeconds(30));
+        cluster.assertLocked(cluster.node(1));
+
+        partitioned.clear();
+        cluster.advance(Duration.ofSeconds(3));
+
+        cluster.assertFree(cluster.node(1));
+    }
+
+    @Test
+    void leaseOfARequestWhoseReplyWasLostEndsWithTheOutage() {
+        cluster.assertFree(cluster.node(0));
+        losesReply.add(0);
+        cluster.assertLocked(cluster.node(0));
+        cluster.advance(Duration.ofSeconds(30));
+        cluster.assertLocked(cluster.node(1));
+
+        partitioned.clear();
+        cluster.advance(Duration.ofSeconds(3));
+
+        cluster.assertFree(cluster.node(1));
     }
 
     @Test

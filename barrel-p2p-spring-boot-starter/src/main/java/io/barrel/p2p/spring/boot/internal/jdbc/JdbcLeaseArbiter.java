@@ -18,8 +18,9 @@ import org.springframework.dao.DataAccessException;
  * Grants leases in the table {@code p2p_lease}, on the calling thread. Any thread may call it, usually one of
  * {@code -leases}. The leases are in a concurrent map, and {@link KeptConnection} guards the connection.
  *
- * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. If a
- * statement is slow on it, those of other leases take a connection from the pool.
+ * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. From
+ * the first lock on it is always kept, because callers that wait for locks may hold all others. If a statement is slow
+ * on it, those of other leases take a connection from the pool.
  */
 public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
@@ -33,6 +34,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
     private volatile @Nullable String failure;
     private volatile long failedAt;
+    private volatile boolean hasLocked;
     private volatile boolean closed;
 
     /**
@@ -56,7 +58,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
                 database,
                 timeoutMillis + AutoCommitConnection.CANCEL_MILLIS,
                 Math.min(KeptConnection.PERIOD_MILLIS, 5L * timeoutMillis),
-                () -> !closed && countHeld() > 0);
+                () -> !closed && (countHeld() > 0 || hasLocked));
     }
 
     /** The present state, without a statement. */
@@ -87,6 +89,9 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     public CompletionStage<OptionalLong> acquire(LeaseRequest request, long minimumTerm) {
         if (database.admission().isRefused()) {
             return CompletableFuture.completedFuture(OptionalLong.empty());
+        }
+        if (request.name().startsWith(LeaseTable.LOCK)) {
+            hasLocked = true;
         }
         return call(jdbc -> {
             OptionalLong term = table.acquire(jdbc, request, minimumTerm);

@@ -29,7 +29,7 @@ final class LeaseTable {
      * The prefix of the leases of locks. Locks have no fencing token and arbitrary names, so their rows may be deleted.
      * The rows of other leases stay, because they hold the last term.
      */
-    private static final String LOCK = "lock:";
+    static final String LOCK = "lock:";
 
     /** How many rows of free locks are kept, so that a fixed set of lock names causes no deletes. */
     static final int KEPT_LOCKS = 1_000;

@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
@@ -33,6 +35,8 @@ public final class Schema {
             "p2p_outbox", "id, cluster_name, entry_key, entry_version, entry_value",
             "p2p_run", "cluster_name, run_key, occurrence, scope_name, writer, expires_at",
             "p2p_lease", "cluster_name, lease_name, scope_name, application, holder, term, renewals, expires_at");
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.Schema");
 
     private final Database database;
 
@@ -121,6 +125,32 @@ public final class Schema {
         }
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    /**
+     * Checks, without a change, that the database user may take leases.
+     *
+     * @throws InvalidConfigurationException if it lacks a privilege for that
+     */
+    public void requireLeasePrivileges() {
+        String columns = COLUMNS.get("p2p_lease");
+        try {
+            database.autoCommit(jdbc -> jdbc.update(database.sql("update p2p_lease set renewals = 0 where 1 = 0"))
+                    + jdbc.update(database.sql("insert into p2p_lease (" + columns + ") select " + columns
+                            + " from p2p_lease where 1 = 0")));
+        } catch (DataAccessException e) {
+            if (Dialect.isForbidden(e)) {
+                throw new InvalidConfigurationException(
+                        "jdbc.enabled",
+                        true,
+                        ("cannot write the table %s (%s), whose leases keep work from running twice. Grant the database"
+                                        + " user INSERT, UPDATE and DELETE on it, or set"
+                                        + " barrel.p2p.claim.during-partition=availability")
+                                .formatted(database.sql("p2p_lease"), reason(e)),
+                        e);
+            }
+            log.atDebug().setCause(e).log("The privileges for leases are unknown; a lease that fails is reported");
         }
     }
 

@@ -170,6 +170,23 @@ abstract class DatabaseContract {
         TABLES.forEach(table -> assertStartAdvises(schema, table, "Grant the database user"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"insert", "update"})
+    void leasesThatCannotBeWrittenAdviseAGrant(String missing) {
+        assumeTrue(product != TestDatabase.MARIADB, "The server runs without accounts");
+        new Schema(database(dataSource)).create("p2p_lease");
+        Login login = Login.create(url);
+        login.grant("select, insert, update", "p2p_lease");
+        Schema schema = new Schema(database(new DriverManagerDataSource(login.url())));
+        schema.requireLeasePrivileges();
+
+        login.revoke(missing, "p2p_lease");
+
+        assertThatExceptionOfType(InvalidConfigurationException.class)
+                .isThrownBy(schema::requireLeasePrivileges)
+                .withMessageContaining("Grant the database user INSERT, UPDATE and DELETE");
+    }
+
     /** Checks the failure of a start with and without {@code initialize-schema}. */
     static void assertStartAdvises(Schema schema, String table, String advice) {
         assertThat(List.<ThrowingCallable>of(() -> schema.require(table, "part"), () -> schema.create(table)))

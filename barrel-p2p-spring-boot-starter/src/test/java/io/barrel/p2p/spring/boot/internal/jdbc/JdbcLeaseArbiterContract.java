@@ -218,6 +218,17 @@ abstract class JdbcLeaseArbiterContract {
     }
 
     @Test
+    void keepsItsConnectionBetweenLocks() {
+        JdbcLeaseArbiter arbiter = arbiter(database, LONG);
+        LeaseRequest lock = new LeaseRequest("lock:invoice-1", ORDERS, "a", LONG);
+
+        done(arbiter.acquire(lock, 1));
+        done(arbiter.release(lock));
+
+        assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
+    }
+
+    @Test
     @Tag("pre-release")
     void returnsTheConnectionWhenALeaseExpiresWithoutARelease() {
         done(arbiter(database, Duration.ofSeconds(1))

@@ -121,7 +121,6 @@ class ReleasedApplicationIT {
                 "spring.datasource.url=" + url,
                 "barrel.p2p.jdbc.enabled=true",
                 "barrel.p2p.jdbc.initialize-schema=always",
-                "barrel.p2p.shedlock.guarantee=exclusive",
                 "barrel.p2p.discovery.backends=static"));
 
         updateAndRollBack();
