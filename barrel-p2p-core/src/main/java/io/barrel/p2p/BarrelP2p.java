@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.client.lock.Locks;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.runtime.Capabilities;
+import io.barrel.p2p.internal.runtime.NameCheck;
 import io.barrel.p2p.internal.runtime.NodeLifecycle;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.internal.runtime.engine.NodeContext;
@@ -194,7 +195,7 @@ public final class BarrelP2p implements AutoCloseable {
         return shared.options(Scope.class).orElse(Scope.NONE);
     }
 
-    /** The names that this node shares with another application because neither has a {@link #scope}; at most 100. */
+    /** The names over which this node is in conflict with another application; at most 100. */
     public List<NameConflict> nameConflicts() {
         return capabilities.conflicts.list();
     }
@@ -244,6 +245,16 @@ public final class BarrelP2p implements AutoCloseable {
     @InternalApi
     public void beginStop() {
         lifecycle.running().ifPresent(NodeEngine::beginStop);
+    }
+
+    /**
+     * Whether another application had any name of this one first.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public NameCheck nameCheck() {
+        return capabilities.nameCheck;
     }
 
     /**

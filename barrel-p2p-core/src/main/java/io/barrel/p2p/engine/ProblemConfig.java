@@ -14,6 +14,7 @@ public final class ProblemConfig implements PartConfig {
 
     /**
      * Acknowledges problems, which are then logged at info level and not counted by {@code barrel.p2p.problems}.
+     * A node that acknowledges {@code name_conflict} also shares that work with the other application.
      *
      * @param problems each as {@code code} or {@code code:subject}. Blank ones are ignored. So is an unknown code, with
      *     a warning, because it may be that of a later release.

@@ -3,8 +3,9 @@ package io.barrel.p2p.scope;
 import java.util.Locale;
 
 /**
- * Another application uses a name that this one uses too, and neither has a {@link Scope}. So the two share one job,
- * election, shard group or lock. Immutable.
+ * Another application uses a name that this one uses too: that of a job, election, shard group or lock while neither
+ * has a {@link Scope}, or a reminder topic to which both listen with different scopes. The application that came later
+ * takes none of that work, unless it has acknowledged the problem {@code name_conflict}. Immutable.
  *
  * @param kind what has that name
  * @param name the name, as the application gave it
@@ -21,7 +22,13 @@ public record NameConflict(Kind kind, String name, String application) {
         /** A shard group. */
         SHARDS,
         /** A lock of ShedLock. */
-        LOCK;
+        LOCK,
+        /**
+         * A topic of reminders.
+         *
+         * @since 0.1.0+10
+         */
+        TOPIC;
 
         /** The constant in lower case, as in the log and at the endpoint. */
         public String word() {

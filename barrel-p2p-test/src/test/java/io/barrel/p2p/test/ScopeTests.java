@@ -11,6 +11,9 @@ import io.barrel.p2p.schedule.JobUnattended;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.NameConflict.Kind;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.p2p.test.ScopedApplications.Idle;
 import io.barrel.p2p.test.ScopedApplications.Instance;
 import io.barrel.testsupport.Seeds;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications that use the same names in one cluster, under virtual time. */
 @Tag("long")
@@ -114,8 +118,78 @@ class ScopeTests {
     }
 
     @Test
+    void laterApplicationTakesNothingAndDoesNotDecideTheNumberOfShards() {
+        try (ScopedApplications all = new ScopedApplications(7)) {
+            Instance old = all.start("orders", null);
+            all.run(SETTLED);
+            Instance billing = all.start("billing", null);
+            billing.shards().close();
+            all.run(Duration.ofSeconds(5));
+            billing.p2p()
+                    .shards()
+                    .join(NAME, ShardOptions.builder().partitions(3).build(), new Idle());
+            all.run(Duration.ofSeconds(5));
+            Instant since = all.cluster.clock().instant();
+
+            replace(all, old, null, new Random(7));
+            all.run(SETTLED);
+
+            assertAtWork(all, "orders", since);
+            assertThat(all.runs("billing")).isEmpty();
+            assertThat(billing.leads()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 500})
+    void ofTwoApplicationsThatEnterTwoElectionsInOppositeOrderOneGetsBoth(int millisBetween) {
+        try (InMemoryCluster cluster = twoApplications()) {
+            cluster.node(0).p2p().leaders().campaign("a");
+            cluster.node(1).p2p().leaders().campaign("b");
+            cluster.advance(Duration.ofMillis(millisBetween));
+            cluster.node(0).p2p().leaders().campaign("b");
+            cluster.advance(Duration.ofMillis(millisBetween));
+            cluster.node(1).p2p().leaders().campaign("a");
+
+            assertOneGetsBoth(cluster);
+        }
+    }
+
+    @Test
+    void slowApplicationAlsoGetsTheElectionOfOneThatWaitsForIt() {
+        try (InMemoryCluster cluster = twoApplications()) {
+            cluster.node(0).p2p().leaders().campaign("a");
+            cluster.advance(Duration.ofMillis(100));
+            cluster.node(1).p2p().leaders().campaign("a");
+            cluster.node(1).p2p().leaders().campaign("b");
+            cluster.advance(Duration.ofSeconds(5));
+            cluster.node(0).p2p().leaders().campaign("b");
+
+            assertOneGetsBoth(cluster);
+        }
+    }
+
+    private static InMemoryCluster twoApplications() {
+        return TestCluster.builder(2)
+                .configure((node, index) -> node.with(Scope.of(index == 0 ? "orders" : "billing", null)))
+                .inMemory();
+    }
+
+    private static void assertOneGetsBoth(InMemoryCluster cluster) {
+        cluster.advance(SETTLED);
+        assertThat(cluster.nodes())
+                .map(TestNode::p2p)
+                .map(node -> List.of(
+                        node.leaders().isLeader("a"),
+                        node.leaders().isLeader("b"),
+                        node.nameCheck().obstacle().isEmpty()))
+                .containsExactlyInAnyOrder(List.of(true, true, true), List.of(false, false, false));
+    }
+
+    @Test
     void scopedNodeDoesNotWaitForASuccessorOfAnotherApplication() {
         try (ScopedApplications all = new ScopedApplications(6)) {
+            all.acknowledgeConflicts();
             Instance old = all.start("orders", null);
             all.run(SETTLED);
             Instance billing = all.start("billing", null);

@@ -6,6 +6,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.engine.ProblemConfig;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.schedule.Occurrence;
@@ -38,6 +39,7 @@ final class ScopedApplications implements AutoCloseable {
     private final Map<TestNode, Instance> instances = new LinkedHashMap<>();
     private final List<Run> runs = new ArrayList<>();
     private Scope next = Scope.NONE;
+    private List<String> acknowledged = List.of();
 
     record Run(String application, Occurrence occurrence) {}
 
@@ -53,7 +55,7 @@ final class ScopedApplications implements AutoCloseable {
         }
     }
 
-    private static final class Idle implements ShardListener {
+    static final class Idle implements ShardListener {
 
         @Override
         public void acquired(int partition, Fence fence) {}
@@ -69,8 +71,13 @@ final class ScopedApplications implements AutoCloseable {
     ScopedApplications(long seed) {
         cluster = TestCluster.builder(1)
                 .seed(seed)
-                .configure((node, index) -> node.with(next))
+                .configure((node, index) -> node.with(next).with(ProblemConfig.acknowledging(acknowledged)))
                 .inMemory();
+    }
+
+    /** The instances that start from now on share their names on purpose. */
+    void acknowledgeConflicts() {
+        acknowledged = List.of("name_conflict");
     }
 
     Instance start(String application, @Nullable String scope) {

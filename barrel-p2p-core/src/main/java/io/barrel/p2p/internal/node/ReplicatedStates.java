@@ -1,11 +1,13 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.engine.ProblemConfig;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -156,9 +158,13 @@ final class ReplicatedStates {
                     clock.pauses());
             add(new ServiceReplica(settings.replica(), statePorts, outputsOf(ServiceReplica.NAME)));
             Scope scope = settings.options(Scope.class, Scope.NONE);
+            List<String> acknowledged = PartConfigs.find(settings.stateConfigs(), ProblemConfig.class)
+                    .map(ProblemConfig::acknowledged)
+                    .orElse(List.of());
             ClaimReplica claims = new ClaimReplica(
                     claim,
-                    new GroupScopes(scope, ScheduleReplica::isTopic),
+                    new GroupScopes(
+                            scope, ScheduleReplica::isTopic, ProblemCode.NAME_CONFLICT.acknowledgedBy(acknowledged)),
                     settings.replica(),
                     statePorts,
                     outputsOf(ClaimReplica.NAME));

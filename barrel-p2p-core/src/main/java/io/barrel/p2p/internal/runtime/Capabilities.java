@@ -90,6 +90,7 @@ public final class Capabilities implements Capability {
     public final KeyRotation keyRotation;
     public final RevocationsClient revocations;
     public final NameConflicts conflicts;
+    public final NameCheck nameCheck;
     public final LeaderElectionClient leaders;
     public final ShardingClient shards;
     public final SchedulesClient schedules;
@@ -161,6 +162,7 @@ public final class Capabilities implements Capability {
                 notRunning);
 
         this.conflicts = new NameConflicts(conflict -> shared.problems.found(ScopeConflictReporter.problem(conflict)));
+        this.nameCheck = new NameCheck(running, runtime::await);
         this.claims = new Claims(running::get);
         shared.listeners.add((InternalSubscriber<NodeEvent>)
                 event -> services.onEvent(event, task -> claims.execute(CallbackKind.COMPLETIONS, task)));

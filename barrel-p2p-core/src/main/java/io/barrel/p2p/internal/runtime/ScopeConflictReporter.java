@@ -7,21 +7,14 @@ import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.NameSharing;
 import io.barrel.p2p.internal.state.scope.NameConflicts;
+import io.barrel.p2p.internal.state.scope.SharedName;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.NameConflict.Kind;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
 /** Reports the claim groups this node does or may share with another application, by kind and name. On the loop. */
 final class ScopeConflictReporter implements Capability {
-
-    /** The group name prefix of each kind. A lock is an election, so it comes first. */
-    private static final List<Map.Entry<String, Kind>> KINDS = List.of(
-            Map.entry("leader:shedlock:", Kind.LOCK),
-            Map.entry("leader:", Kind.ELECTION),
-            Map.entry("shards:", Kind.SHARDS),
-            Map.entry("job:", Kind.JOB));
 
     private final NameConflicts conflicts;
     private final Predicate<String> hasJob;
@@ -34,21 +27,14 @@ final class ScopeConflictReporter implements Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof NameSharing.Changed changed) {
-            KINDS.stream()
-                    .filter(kind -> changed.group().startsWith(kind.getKey()))
-                    .findFirst()
-                    .ifPresent(kind -> warn(
-                            kind.getValue(),
-                            changed.group().substring(kind.getKey().length()),
-                            changed.sharing()));
+            SharedName shared = SharedName.of(changed.group());
+            if (shared != null) {
+                warn(shared.kind(), shared.name(), changed.sharing());
+            }
         }
     }
 
     private void warn(Kind kind, String name, NameSharing sharing) {
-        if (name.isEmpty()) {
-            // The election of the coordinator of locks, which applications can safely share.
-            return;
-        }
         if (kind == Kind.LOCK) {
             // A node takes part only while it uses the lock, and the conflict outlasts that.
             sharing.conflicts().forEach(application -> conflicts.report(kind, name, application));
@@ -71,10 +57,17 @@ final class ScopeConflictReporter implements Capability {
         String other = conflict.application();
         Problem problem = ProblemCode.NAME_CONFLICT.warning(
                 conflict.name(),
-                "The application " + other + " uses this name too (" + kind
-                        + "), so the code of one of the two may never run.",
-                "Set barrel.p2p.scope=application in both, or give both the same custom scope if"
-                        + " they are meant to share it.");
+                "The application " + other + " uses this name too (" + kind + "). Only the one that had it first"
+                        + " does that work, unless the other has acknowledged this problem.",
+                fix(conflict));
         return problem.withKeys(Map.of("kind", kind, "conflictingName", conflict.name(), "otherApplication", other));
+    }
+
+    static String fix(NameConflict conflict) {
+        String separate = conflict.kind() == Kind.TOPIC
+                ? "Give each application its own topic."
+                : "Set barrel.p2p.scope=application in both.";
+        return separate + " If they are meant to share it, or one is the other under a new name, add 'name_conflict:"
+                + conflict.name() + "' to barrel.p2p.problems.acknowledged, or 'name_conflict' for all names.";
     }
 }

@@ -1,7 +1,9 @@
 package io.barrel.p2p.internal.base.problem;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of problems. Their names in lower case are documented and stable. */
@@ -95,6 +97,15 @@ public enum ProblemCode {
     /** The code as users see it. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Selects the subjects for which this code is acknowledged, by texts like {@code code} or {@code code:subject}. */
+    public Predicate<String> acknowledgedBy(List<String> acknowledgements) {
+        List<Problem.Key> keys = acknowledgements.stream()
+                .flatMap(text -> Problem.Key.parse(text).stream())
+                .filter(key -> key.code() == this)
+                .toList();
+        return subject -> keys.contains(new Problem.Key(this, null)) || keys.contains(new Problem.Key(this, subject));
     }
 
     /** A problem of this kind because of which work is not done, or data is at risk. */

@@ -244,6 +244,11 @@ final class LockElections {
         return context.leader(LockNames.election(name));
     }
 
+    /** Whether this node leaves a lock to an application that had its name first. */
+    boolean yields(String name) {
+        return context.election(LockNames.election(name)).yields();
+    }
+
     List<GroupView.Participant> candidates(String name) {
         return context.election(LockNames.election(name)).participants();
     }

@@ -168,13 +168,19 @@ final class LockRequests {
             finish(call, Result.UNDECIDED);
         } else if (call.target != null) {
             return;
-        } else if (call.kind == Kind.ACQUIRE && ((call.lease.withdrawn && !call.inDoubt) || context.hasLeft())) {
+        } else if (call.kind == Kind.ACQUIRE && isGivenUp(call)) {
             finish(call, Result.REFUSED);
         } else if (leader != null) {
             send(call, leader);
         } else if (context.hasLeft()) {
             finish(call, Result.UNDECIDED);
         }
+    }
+
+    private boolean isGivenUp(PendingLockRequest acquire) {
+        return (acquire.lease.withdrawn && !acquire.inDoubt)
+                || context.hasLeft()
+                || elections.yields(acquire.lease.name());
     }
 
     private void send(PendingLockRequest call, NodeId leader) {

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.framing.Protobufs;
 import io.barrel.p2p.internal.base.proto.ClaimProto;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
+import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
 import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -24,7 +25,20 @@ final class ClaimCodec {
 
     private ClaimCodec() {}
 
+    /** The value of a node that cannot be in a conflict. */
     static ByteString encode(Claim claim, Scope scope) {
+        return builder(claim, scope).build().toByteString();
+    }
+
+    static ByteString encode(Claim claim, ScopedParticipant party) {
+        return builder(claim, party.scope())
+                .setSeniority(party.seniority())
+                .setYields(party.yields())
+                .build()
+                .toByteString();
+    }
+
+    private static ClaimProto.ClaimValue.Builder builder(Claim claim, Scope scope) {
         ClaimProto.ClaimValue.Builder to = ClaimProto.ClaimValue.newBuilder()
                 .setSeats(claim.seats())
                 .setPriority(claim.priority())
@@ -47,7 +61,7 @@ final class ClaimCodec {
             }
             to.addHanded(seats);
         }
-        return to.build().toByteString();
+        return to;
     }
 
     private static List<ClaimProto.HeldSeats> byTerm(Map<Integer, Long> terms) {
@@ -104,12 +118,17 @@ final class ClaimCodec {
     }
 
     /**
-     * Reads the scope in a value.
+     * Reads what a value says about its owner.
      *
      * @throws MalformedInputException if it is not valid
      */
-    static Scope scope(ByteString value) {
-        return ScopeCodec.decode(parse(value).getScope());
+    static ScopedParticipant party(NodeId owner, ByteString value) {
+        ClaimProto.ClaimValue from = parse(value);
+        if (from.getSeniority() < 0) {
+            throw new MalformedInputException("a stamp is negative");
+        }
+        long seniority = from.getSeniority() == Seniority.ABSENT ? from.getJoined() : from.getSeniority();
+        return new ScopedParticipant(owner, ScopeCodec.decode(from.getScope()), seniority, from.getYields());
     }
 
     private static ClaimProto.ClaimValue parse(ByteString value) {

@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
+import io.barrel.p2p.internal.state.scope.SharedName;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -23,6 +24,12 @@ final class ClaimGroup {
 
     private final NodeId self;
     private final Scope localScope;
+    private final Scope nodeScope;
+
+    /** Null if this node cannot be in a conflict over the name. */
+    private final @Nullable SharedName contestable;
+
+    private final boolean mayYield;
     private final Map<NodeId, ClaimEntry> claims = new TreeMap<>();
 
     /** Claims of departed members whose seats have later holders. No review reads them, unless their member returns. */
@@ -46,10 +53,13 @@ final class ClaimGroup {
 
     private record ClaimEntry(OwnedEntry entry, Claim claim, ScopedParticipant party) {}
 
-    /** Creates a group without participants, as a node with that scope sees it. */
-    ClaimGroup(NodeId self, Scope localScope) {
+    /** Creates a group without participants, as a node with these scopes sees it. */
+    ClaimGroup(String name, NodeId self, GroupScopes scopes) {
         this.self = self;
-        this.localScope = localScope;
+        this.localScope = scopes.scopeIn(name);
+        this.nodeScope = scopes.local();
+        this.contestable = scopes.contestable(name);
+        this.mayYield = scopes.mayYield(name);
     }
 
     /** Takes the latest claim of a participant. One that it made with another scope, before a restart, is replaced. */
@@ -107,6 +117,7 @@ final class ClaimGroup {
         }
         shared.clear();
         claims.values().stream()
+                .filter(claimEntry -> !claimEntry.party().yields())
                 .filter(claimEntry ->
                         NameSharing.shares(localScope, claimEntry.party().scope(), scopes))
                 .forEach(claimEntry -> shared.put(claimEntry.party().node(), claimEntry));
@@ -145,7 +156,7 @@ final class ClaimGroup {
                 holders,
                 participants,
                 Candidates.of(this),
-                sharing(isLive, scopes),
+                sharing(isLive, scopes, rivalry(counting)),
                 vacancies.update(holders, now),
                 Candidates.haveAllHandedOver(this));
     }
@@ -172,10 +183,21 @@ final class ClaimGroup {
         return holder != null && holder.term() > term;
     }
 
+    private Rivalry rivalry(Set<NodeId> counting) {
+        if (contestable == null) {
+            return Rivalry.NONE;
+        }
+        List<ScopedParticipant> parties = claims.values().stream()
+                .map(ClaimEntry::party)
+                .filter(party -> counting.contains(party.node()))
+                .toList();
+        return Rivalry.of(contestable, self, nodeScope, !mayYield, parties);
+    }
+
     /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */
-    private NameSharing sharing(Predicate<OwnedEntry> isLive, Set<Scope> scopes) {
+    private NameSharing sharing(Predicate<OwnedEntry> isLive, Set<Scope> scopes, Rivalry rivalry) {
         if (localScope.equals(Scope.NONE)) {
-            return NameSharing.NONE;
+            return NameSharing.of(rivalry);
         }
         List<ScopedParticipant> parties = claims.values().stream()
                 .filter(claimEntry -> isLive.test(claimEntry.entry()))
@@ -184,7 +206,7 @@ final class ClaimGroup {
         withdrawn.values().removeIf(last -> claims.isEmpty() || !isLive.test(last.entry()));
         List<Scope> former =
                 withdrawn.values().stream().map(last -> last.party().scope()).toList();
-        return NameSharing.of(self, localScope, parties, scopes, former);
+        return NameSharing.of(self, localScope, parties, scopes, former, rivalry);
     }
 
     private static void keepGreatest(@Nullable Fence[] seats, int seat, Fence fence) {

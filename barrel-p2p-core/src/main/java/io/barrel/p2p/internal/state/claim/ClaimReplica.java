@@ -20,7 +20,6 @@ import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
 import io.barrel.p2p.internal.state.claim.Participations.Leasing;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
@@ -67,6 +66,7 @@ public final class ClaimReplica extends OwnedState {
     private final ClaimView view;
     private final GroupScopes scopes;
     private final StartupGate startupGate;
+    private final Seniority seniority;
     private long wakeAt = Long.MAX_VALUE;
 
     /** Whether the clock of this node is right. */
@@ -85,12 +85,18 @@ public final class ClaimReplica extends OwnedState {
         super(NAME, replica, ports, effects);
         this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
         this.scopes = scopes;
-        this.view = new ClaimView(scopes.local(), ports.pauses());
+        this.view = new ClaimView(scopes, ports.pauses());
+        this.seniority = new Seniority(ports.self(), scopes, ports.clock());
     }
 
     /** Who holds which seats. Any thread. */
     public ClaimView view() {
         return view;
+    }
+
+    /** Over which names this node yields to other applications. Any thread. */
+    public Seniority seniority() {
+        return seniority;
     }
 
     /** Whether this node has the seat of an election, or is about to. */
@@ -120,7 +126,7 @@ public final class ClaimReplica extends OwnedState {
         ByteString value = entry.value();
         if (value != null) {
             Claim claim = ClaimCodec.decode(value);
-            ClaimCodec.scope(value);
+            ClaimCodec.party(entry.owner(), value);
             long last = Stream.concat(claim.held().values().stream(), claim.wanted().values().stream())
                     .mapToLong(term -> term)
                     .max()
@@ -144,8 +150,7 @@ public final class ClaimReplica extends OwnedState {
             group(name).remove(entry);
             owners.remove(entry.owner(), entry.name());
         } else {
-            Scope sent = ClaimCodec.scope(value);
-            group(name).put(entry, ClaimCodec.decode(value), new ScopedParticipant(entry.owner(), sent));
+            group(name).put(entry, ClaimCodec.decode(value), ClaimCodec.party(entry.owner(), value));
             if (owners.put(entry.owner(), entry.name(), entry.incarnation()) && isOfTask(name)) {
                 bursts.onNewClaim(now());
             }
@@ -173,13 +178,17 @@ public final class ClaimReplica extends OwnedState {
         HybridClock clock = ports().clock();
         boolean ahead =
                 clock.isAhead(claim.joined()) || claim.held().values().stream().anyMatch(clock::isAhead);
-        return ahead
-                ? ClaimCodec.encode(claim.rejoined(clock.now()), scopes.scopeIn(GroupScopes.group(subject)))
-                : value;
+        return ahead ? ClaimCodec.encode(claim.rejoined(clock.now()), ClaimCodec.party(ports().self(), value)) : value;
     }
 
     @Override
     protected CommandResult apply(StateCommand command) {
+        if (command instanceof Seniority.Check check) {
+            if (!check.expectsPeers() && startupGate.linkedSince() > now()) {
+                seniority.onClusterKnown(participations).forEach(changed::addInBulk);
+            }
+            return CommandResult.DONE;
+        }
         ClaimCommand claim = (ClaimCommand) command;
         String name = claim.group();
         if (claim instanceof ClaimCommand.Enter enter) {
@@ -234,6 +243,7 @@ public final class ClaimReplica extends OwnedState {
 
     private boolean mayClaim(String name, Participation participation) {
         return clockValid
+                && !group(name).view().yields()
                 && startupGate.isOpen()
                 && (!catchingUp || participation.awaitsLease())
                 && !isLeftToNonMember(name, participation);
@@ -264,7 +274,7 @@ public final class ClaimReplica extends OwnedState {
     }
 
     private ClaimGroup group(String name) {
-        return groups.computeIfAbsent(name, key -> new ClaimGroup(ports().self(), scopes.scopeIn(name)));
+        return groups.computeIfAbsent(name, key -> new ClaimGroup(name, ports().self(), scopes));
     }
 
     /** Elections and shards do not wait behind thousands of jobs, and their views are never behind the seats. */
@@ -319,6 +329,9 @@ public final class ClaimReplica extends OwnedState {
         if (startupGate.check(completedSyncs(), now())) {
             view.onGateOpened(now());
             reviewAll();
+        }
+        if (hasCompletedSync() || startupGate.isOpen()) {
+            seniority.onClusterKnown(participations).forEach(changed::addInBulk);
         }
         review();
         scheduleWakeup();
@@ -404,6 +417,9 @@ public final class ClaimReplica extends OwnedState {
             }
             Participation participation = participations.get(name);
             if (participation != null) {
+                if (group.view().yields()) {
+                    participation.loseAll(LossReason.OUTBID);
+                }
                 long readUntil = ports().pauses().health().readUntil(now());
                 long linkedSince = startupGate.linkedSince();
                 long quietAt = isOfTask(name) && linkedSince <= now() ? quietAt() : Long.MIN_VALUE;
@@ -425,9 +441,11 @@ public final class ClaimReplica extends OwnedState {
         ByteString value = participation.isFinished()
                 ? null
                 : ClaimCodec.encode(
-                        participation.claim(group, mayClaim(name, participation), now()), scopes.scopeIn(name));
+                        participation.claim(group, mayClaim(name, participation), now()),
+                        seniority.party(name, group, now()));
         if (value == null) {
             participations.remove(name);
+            seniority.onQuit(name);
         } else {
             participations.put(name, participation);
         }

@@ -14,20 +14,25 @@ public final class ClaimView {
     private final Map<String, GroupView> groups = new ConcurrentHashMap<>();
     private final PauseDetector.Watch pauses;
     private final LocalHealth health;
-    private final Scope scope;
+    private final GroupScopes scopes;
 
     /** Since when this node may claim; {@link Long#MAX_VALUE} before the {@link StartupGate} first opens. */
     private volatile long openSince = Long.MAX_VALUE;
 
-    ClaimView(Scope scope, PauseDetector pauses) {
+    ClaimView(GroupScopes scopes, PauseDetector pauses) {
         this.pauses = pauses.watch(PauseDetector.FAILOVER_MILLIS);
         this.health = pauses.health();
-        this.scope = scope;
+        this.scopes = scopes;
     }
 
     /** The scope of this node. Groups are shown as far as it shares their names. */
     public Scope scope() {
-        return scope;
+        return scopes.local();
+    }
+
+    /** Whether it may yet turn out that this node leaves a group to an application that had its name first. */
+    public boolean mayYetYield(String name) {
+        return scopes.mayYield(name) && !group(name).sharing().rivalry().decided();
     }
 
     /** The group of that name; one without participants if this node does not know it. */

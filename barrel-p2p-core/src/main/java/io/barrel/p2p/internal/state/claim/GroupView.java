@@ -95,6 +95,11 @@ public final class GroupView {
         return participants;
     }
 
+    /** Whether this node leaves the work of the group to an application that had its name first. */
+    public boolean yields() {
+        return sharing.rivalry().yields();
+    }
+
     /** With whom this node shares the name of the group. */
     public NameSharing sharing() {
         return sharing;

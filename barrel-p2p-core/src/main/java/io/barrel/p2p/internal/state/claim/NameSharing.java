@@ -13,27 +13,43 @@ import java.util.TreeSet;
  * Which other scopes and applications share the name of a group with this node. Immutable.
  *
  * @param usedWithoutScope whether a node without a scope takes part, of whatever application
- * @param conflicts the other applications that share it with this node, which takes part, because neither has a scope
+ * @param conflicts the other applications that share it with this node, which takes part, and are in conflict with it
  * @param unknown the nodes that share it with this one, which takes part and has a scope, because their application is
  *     not known
  * @param otherUsers as {@code conflicts}, but whether or not this node takes part, and including the applications of
  *     nodes that have withdrawn and still run
+ * @param rivalry which application had the name first
  */
 public record NameSharing(
-        boolean usedWithoutScope, Set<String> conflicts, Set<NodeId> unknown, Set<String> otherUsers) {
+        boolean usedWithoutScope, Set<String> conflicts, Set<NodeId> unknown, Set<String> otherUsers, Rivalry rivalry) {
 
     /** That of a group without participants, and of any group on a node without scope and application. */
-    static final NameSharing NONE = new NameSharing(false, Set.of(), Set.of(), Set.of());
+    static final NameSharing NONE = new NameSharing(false, Set.of(), Set.of(), Set.of(), Rivalry.NONE);
 
     /** The sharing of a group has changed. */
     public record Changed(String group, NameSharing sharing) implements StateNotice {}
 
-    /** A participant of any scope that is present. */
-    record ScopedParticipant(NodeId node, Scope scope) {}
+    /**
+     * A participant of any scope that is present.
+     *
+     * @param seniority since when its application uses the name, as a stamp of the clock
+     * @param yields whether it leaves the name to another application
+     */
+    record ScopedParticipant(NodeId node, Scope scope, long seniority, boolean yields) {}
+
+    /** That of a group to which no scope applies. */
+    static NameSharing of(Rivalry rivalry) {
+        return new NameSharing(false, rivalry.rivals(), Set.of(), Set.of(), rivalry);
+    }
 
     /** Computes it for a node with that scope. */
     static NameSharing of(
-            NodeId self, Scope local, Collection<ScopedParticipant> parties, Set<Scope> scopes, List<Scope> withdrawn) {
+            NodeId self,
+            Scope local,
+            Collection<ScopedParticipant> parties,
+            Set<Scope> scopes,
+            List<Scope> withdrawn,
+            Rivalry rivalry) {
         boolean participates = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;
         Set<String> others = new TreeSet<>();
@@ -57,7 +73,8 @@ public record NameSharing(
         }
         Set<String> conflicts = participates ? Set.copyOf(others) : Set.of();
         withdrawn.forEach(scope -> others.add(scope.application().orElseThrow()));
-        return new NameSharing(withoutScope, conflicts, Collections.unmodifiableSet(unknown), Set.copyOf(others));
+        return new NameSharing(
+                withoutScope, conflicts, Collections.unmodifiableSet(unknown), Set.copyOf(others), rivalry);
     }
 
     /** Whether two nodes run different applications, and neither has a scope. */

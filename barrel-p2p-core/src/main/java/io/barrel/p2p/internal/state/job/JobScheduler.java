@@ -315,10 +315,18 @@ public final class JobScheduler {
     }
 
     private void participate(LocalJob job) {
+        String group = NAMES.group(job.name);
+        if (claims.group(group).yields()) {
+            // The job is that of another application, so its definition stays.
+            job.reconciled = false;
+            job.standby = null;
+            joinGroup(job);
+            return;
+        }
         JobState state = table.state(job.name);
         boolean same = state == null || state.definition().equals(job.definition);
         if (state != null && (!same || state.control().off()) && !job.reconciled) {
-            if (table.isSynchronized()) {
+            if (table.isSynchronized() && !claims.mayYetYield(group)) {
                 redeclare(job, state, wall());
                 same = true;
             } else {

@@ -100,6 +100,11 @@ public final class JobScopes {
 
     /** Copies what nodes that share a job with this one have written under another key. */
     public void pullFromOtherScopes(String job) {
+        if (others.containsKey(job)
+                && claims.group(JobScheduler.NAMES.group(job)).yields()) {
+            // The entry under the key of this node is that of another application.
+            return;
+        }
         for (ReplicaEntry other : others(job)) {
             ReplicaEntry local = reads.apply(key(job));
             if (isLater(other, local) && !isExpiring(other) && isShared(job, other, local)) {

@@ -72,7 +72,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     private static Status status(UnreadyReason reason, Status ready) {
         return switch (reason.kind()) {
             case FAILED, STORE_FAILING, STORE_DAMAGED, HEAP_FULL, ISOLATED -> Status.DOWN;
-            case STOPPED, NOT_SYNCHRONIZED, CATCHING_UP, REFUSED, LEFT, TOO_FEW_PEERS -> Status.OUT_OF_SERVICE;
+            case STOPPED, NOT_SYNCHRONIZED, CATCHING_UP, REFUSED, NAME_CONFLICT, LEFT, TOO_FEW_PEERS ->
+                Status.OUT_OF_SERVICE;
             // Spring Boot's readinessState reports it.
             case REFUSING_TRAFFIC -> ready;
         };

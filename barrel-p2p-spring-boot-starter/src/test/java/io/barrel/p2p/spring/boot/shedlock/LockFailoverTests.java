@@ -317,6 +317,21 @@ class LockFailoverTests {
     }
 
     @Test
+    void laterApplicationDoesNotGetALockThatTheEarlierUses() {
+        List<String> applications = List.of("orders", "billing");
+        try (LockCluster cluster = new LockCluster(LockCluster.builder(2)
+                .configure((node, index) -> node.with(Scope.of(applications.get(index), null))))) {
+            cluster.assertFree(cluster.node(0));
+
+            cluster.assertLocked(cluster.node(1));
+            cluster.assertFree(cluster.node(0));
+
+            cluster.advance(Duration.ofMinutes(7));
+            cluster.assertFree(cluster.node(1));
+        }
+    }
+
+    @Test
     void bothApplicationsReportANameThatTheyUseAtDifferentTimes() {
         List<String> applications = List.of("orders", "billing", "shipping");
         try (LockCluster cluster = new LockCluster(LockCluster.builder(3)

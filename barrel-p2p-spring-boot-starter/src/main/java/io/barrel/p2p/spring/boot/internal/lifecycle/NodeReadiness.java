@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.spring.boot.internal.lifecycle.UnreadyReason.Kind;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -111,8 +112,14 @@ public final class NodeReadiness {
             return only(Kind.STOPPED, "The node is stopped.");
         }
         List<UnreadyReason> reasons = snapshot(info).reasons(minimumPeers, servesIsolated);
+        String conflict = application.isHeld() ? node.nameCheck().obstacle().orElse(null) : null;
+        if (conflict != null) {
+            return Stream.concat(reasons.stream(), only(Kind.NAME_CONFLICT, conflict).stream())
+                    .sorted(Comparator.comparing(UnreadyReason::kind))
+                    .toList();
+        }
         String refusing = application.isHeld()
-                ? "A seed node has refused the node a moment ago."
+                ? "A refusal by a seed node or a name conflict has ended a moment ago."
                 : "The application is starting or stopping, or refuses traffic itself.";
         return reasons.isEmpty() && !application.isAccepting() ? only(Kind.REFUSING_TRAFFIC, refusing) : reasons;
     }

@@ -24,11 +24,12 @@ import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Delays the start of an application until its node is synchronized, if it uses maps, reminders or jobs, and until its
- * seed nodes have had time to refuse it. After a refusal the start ends, but the application stays unready, so that a
- * rollout stalls instead of splitting the cluster. Waits on the node's clock, and so advances virtual time. The threads
- * that start its contexts wait in it, and the thread {@code barrel-p2p-readiness} ends a hold. Its two flags are
- * volatile or atomic, and never reset.
+ * Delays the start of an application until its node is synchronized, if it uses maps, reminders or jobs, until its seed
+ * nodes have had time to refuse it, and until it knows whether another application had its names first. After a refusal
+ * or such a conflict the start ends, but the application stays unready, so that a rollout stalls instead of splitting
+ * the cluster or losing work. Waits on the node's clock, and so advances virtual time. The threads that start its
+ * contexts wait in it, and the thread {@code barrel-p2p-readiness} ends a hold. Its two flags are volatile or atomic,
+ * and never reset.
  */
 public final class ReadinessGate implements DisposableBean {
 
@@ -85,10 +86,11 @@ public final class ReadinessGate implements DisposableBean {
         lazyBeans.forEach(context::getBean);
     }
 
-    /** Returns when the node is synchronized and its search has ended. A refusal holds the readiness. */
+    /** Returns when the node is synchronized and its search has ended. A refusal or a conflict holds the readiness. */
     void beforeReady(ConfigurableApplicationContext context) {
         synchronize(context);
-        if (context.equals(ownerContext) && awaitSearch().isBlocked()) {
+        if (context.equals(ownerContext)
+                && (awaitSearch().isBlocked() || awaitNames().isPresent())) {
             application.hold();
         }
     }
@@ -157,21 +159,38 @@ public final class ReadinessGate implements DisposableBean {
         return node.joinStatus();
     }
 
+    /** The conflict that keeps the application unready, if there is one. */
+    private Optional<String> awaitNames() {
+        try {
+            while (!node.nameCheck().await()) {
+                abandonIfClosed(ownerContext);
+            }
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+        return node.nameCheck().obstacle();
+    }
+
     private void releaseWhenAccepted() {
         Duration sinceError = ERROR_PERIOD;
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
             JoinStatus status = node.joinStatus();
-            if (!status.isPending() && !status.isBlocked()) {
-                joinLog.atInfo().log("No seed node refuses this node: the application can accept traffic");
+            boolean isPending = status.isPending() || node.nameCheck().isPending();
+            Optional<String> conflict = node.nameCheck().obstacle();
+            if (!isPending && !status.isBlocked() && conflict.isEmpty()) {
+                joinLog.atInfo().log(
+                        "No seed node refuses this node, and its names are free: the application can accept traffic");
                 ApplicationCode.run(
                         application::release, failure -> joinLog.error("A listener to the readiness failed", failure));
                 return;
             }
-            if (info != null && status.isBlocked() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
+            Optional<String> obstacle = info != null && status.isBlocked()
+                    ? Optional.of(ReadinessSnapshot.refusal(status, info))
+                    : conflict;
+            if (obstacle.isPresent() && sinceError.compareTo(ERROR_PERIOD) >= 0) {
                 sinceError = Duration.ZERO;
-                joinLog.atError()
-                        .log("The application does not become ready: {}", ReadinessSnapshot.refusal(status, info));
+                joinLog.atError().log("The application does not become ready: {}", obstacle.get());
             }
             sinceError = sinceError.plus(STEP);
             LockSupport.parkNanos(STEP.toNanos());
@@ -182,12 +201,20 @@ public final class ReadinessGate implements DisposableBean {
         try {
             node.synchronization().await(STEP);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for the cluster", e);
+            throw interrupted(e);
         } catch (IllegalStateException e) {
             syncLog.debug("The node has stopped while the application waited for the cluster", e);
         }
-        // Runners must not be called in a closing context, and Spring Boot must not report the stop as a failure.
+        abandonIfClosed(context);
+    }
+
+    private static IllegalStateException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new IllegalStateException("Interrupted while waiting for the cluster", cause);
+    }
+
+    /** Runners must not be called in a closing context, and Spring Boot must not report the stop as a failure. */
+    private static void abandonIfClosed(ConfigurableApplicationContext context) {
         if (context.isClosed()) {
             syncLog.atInfo().log("The application is stopped while it waits for the cluster");
             throw new AbandonedRunException(context);

@@ -20,6 +20,7 @@ public record UnreadyReason(Kind kind, String detail) {
         NOT_SYNCHRONIZED,
         CATCHING_UP,
         REFUSED,
+        NAME_CONFLICT,
         ISOLATED,
         LEFT,
         TOO_FEW_PEERS,
