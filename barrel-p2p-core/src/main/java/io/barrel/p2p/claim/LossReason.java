@@ -20,8 +20,14 @@ public enum LossReason {
     MOVED,
     /** The node is stopping, or left the cluster. */
     STOPPED,
-    /** The lease of an exclusive holder was not renewed in time, or the arbiter refused to renew it. */
-    LEASE_EXPIRED;
+    /** The lease of an exclusive holder was not renewed, or the holder of the scope's lease no longer confirms it. */
+    LEASE_EXPIRED,
+    /**
+     * The node is cut off from a cluster that has no database.
+     *
+     * @since 0.1.0+10
+     */
+    ISOLATED;
 
     /** The reason in logs, events and JSON: lower-case letters and underscores. */
     public String word() {

@@ -21,12 +21,14 @@ public final class LeaseConfig implements PartConfig {
     private final Duration duration;
     private final Guarantee lockGuarantee;
     private final boolean always;
+    private final boolean withDatabase;
 
     private LeaseConfig(Builder from) {
         this.arbiter = from.arbiter;
         this.duration = from.duration;
         this.lockGuarantee = from.always ? Guarantee.EXCLUSIVE : from.lockGuarantee;
         this.always = from.always;
+        this.withDatabase = from.withDatabase && from.arbiter != null;
     }
 
     /** Starts with the defaults. */
@@ -63,6 +65,16 @@ public final class LeaseConfig implements PartConfig {
     }
 
     /**
+     * Not API. Whether the nodes share a database and an arbiter, so that the scope can have a lease.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean withDatabase() {
+        return withDatabase;
+    }
+
+    /**
      * Not API. Throws an {@link InvalidConfigurationException} for that property unless a node can give the guarantee.
      *
      * @hidden
@@ -88,6 +100,7 @@ public final class LeaseConfig implements PartConfig {
 
         private Guarantee lockGuarantee = Guarantee.BEST_EFFORT;
         private boolean always;
+        private boolean withDatabase;
 
         private Builder() {}
 
@@ -117,6 +130,17 @@ public final class LeaseConfig implements PartConfig {
         @InternalApi
         public Builder always(boolean always) {
             this.always = always;
+            return this;
+        }
+
+        /**
+         * Not API. It has no effect without an arbiter.
+         *
+         * @hidden
+         */
+        @InternalApi
+        public Builder withDatabase(boolean withDatabase) {
+            this.withDatabase = withDatabase;
             return this;
         }
 

@@ -1,7 +1,6 @@
 package io.barrel.p2p.test;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -9,9 +8,7 @@ import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.leader.Candidacy;
-import io.barrel.p2p.leader.LeaseArbiter;
 import io.barrel.p2p.leader.LeaseConfig;
-import io.barrel.p2p.leader.LeaseRequest;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
@@ -25,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
@@ -48,7 +44,7 @@ class AlwaysLeasedTests {
     private final Map<TestNode, SharedStoreView> views = new HashMap<>();
     private final Map<TestNode, Integer> indexes = new HashMap<>();
     private final Map<TestNode, Candidacy> candidacies = new HashMap<>();
-    private final Map<String, Grant> grants = new HashMap<>();
+    private final MemoryLeases leases = new MemoryLeases(database);
     private final List<Instant> ticks = new ArrayList<>();
     private final List<String> fired = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
@@ -61,8 +57,6 @@ class AlwaysLeasedTests {
     private Duration period = Duration.ofSeconds(1);
     private Job handler = occurrence -> fired.add(occurrence.job());
     private int sequence;
-
-    private record Grant(String holder, long term, long expiresAt) {}
 
     private void begin(long seed, boolean withPackets) {
         packets = withPackets;
@@ -80,7 +74,7 @@ class AlwaysLeasedTests {
                         node.contactNodes(contacts)
                                 .with(store)
                                 .with(LeaseConfig.builder()
-                                        .arbiter(new Arbiter(index))
+                                        .arbiter(leases.of(index))
                                         .always(always)
                                         .build());
                     }
@@ -165,7 +159,7 @@ class AlwaysLeasedTests {
 
     private TestNode holder(String lease) {
         return cluster.nodes().stream()
-                .filter(node -> requireNonNull(grants.get(lease)).holder().startsWith(node.name() + "/"))
+                .filter(node -> leases.isHolder(lease, node))
                 .findFirst()
                 .orElseThrow();
     }
@@ -388,57 +382,5 @@ class AlwaysLeasedTests {
         cluster.remove(leader);
         cluster.advanceUntil(() -> leaders() == 1, Duration.ofSeconds(3));
         assertThat(DatabaseCluster.content(holder("election:rollup"))).containsEntry("cursor", "7");
-    }
-
-    /** The leases in the database, as one node reaches them. */
-    private final class Arbiter implements LeaseArbiter {
-
-        private final int index;
-
-        Arbiter(int index) {
-            this.index = index;
-        }
-
-        private Grant read(LeaseRequest request) {
-            if (database.unreachable.test(index)) {
-                throw new IllegalStateException("Connection refused");
-            }
-            return grants.getOrDefault(request.name(), new Grant("", 0, 0));
-        }
-
-        @Override
-        public CompletionStage<OptionalLong> acquire(LeaseRequest request, long minimumTerm) {
-            Grant last = read(request);
-            long now = cluster.clock().millis();
-            if (last.expiresAt() > now) {
-                return completedFuture(OptionalLong.empty());
-            }
-            long term = Math.max(minimumTerm, last.term() + 1);
-            grants.put(
-                    request.name(),
-                    new Grant(request.holder(), term, now + request.duration().toMillis()));
-            return completedFuture(OptionalLong.of(term));
-        }
-
-        @Override
-        public CompletionStage<Boolean> renew(LeaseRequest request) {
-            return completedFuture(expireIn(request, request.duration()));
-        }
-
-        @Override
-        public CompletionStage<Void> release(LeaseRequest request) {
-            expireIn(request, Duration.ZERO);
-            return completedFuture(null);
-        }
-
-        private boolean expireIn(LeaseRequest request, Duration time) {
-            Grant last = read(request);
-            long now = cluster.clock().millis();
-            boolean held = last.holder().equals(request.holder()) && last.expiresAt() > now;
-            if (held) {
-                grants.put(request.name(), new Grant(last.holder(), last.term(), now + time.toMillis()));
-            }
-            return held;
-        }
     }
 }

@@ -208,6 +208,12 @@ public final class Claims implements Capability {
         return node == null ? GroupView.NONE : node.view().group(group);
     }
 
+    /** As {@link ClaimView#isBlocked}. */
+    public boolean isBlocked(String group) {
+        RunningNode node = live;
+        return node != null && node.view().isBlocked(group);
+    }
+
     /** As {@link ClaimView#vacancyMillis}; zero while the node is stopped. */
     public Duration vacancy(GroupView group) {
         RunningNode node = live;

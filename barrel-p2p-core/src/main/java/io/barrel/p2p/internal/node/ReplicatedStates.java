@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.engine.ProblemConfig;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.PartConfigs;
@@ -34,6 +35,7 @@ import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.eviction.EvictionReplica;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
@@ -163,6 +165,10 @@ final class ReplicatedStates {
                     .orElse(List.of());
             ClaimReplica claims = new ClaimReplica(
                     claim,
+                    new WorkGate.Settings(
+                            guard(claim, settings),
+                            () -> state(ScheduleReplica.NAME, ScheduleReplica.class)
+                                    .completedSyncs()),
                     new GroupScopes(
                             scope, ScheduleReplica::isTopic, ProblemCode.NAME_CONFLICT.acknowledgedBy(acknowledged)),
                     settings.replica(),
@@ -185,6 +191,15 @@ final class ReplicatedStates {
         for (NodeSettings.StateFactory extra : settings.extraStates()) {
             add(extra.create(settings, time.hybridClock(), ports.random(), this::outputsOf));
         }
+    }
+
+    private static WorkGate.Guard guard(ClaimConfig claim, NodeSettings settings) {
+        if (claim.duringPartition() == PartitionPolicy.AVAILABILITY) {
+            return WorkGate.Guard.NONE;
+        }
+        return settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).withDatabase()
+                ? WorkGate.Guard.LEASE
+                : WorkGate.Guard.ISOLATION;
     }
 
     private static boolean runsOtherVersion(RosterReplica roster, NodeId node, @Nullable String version) {

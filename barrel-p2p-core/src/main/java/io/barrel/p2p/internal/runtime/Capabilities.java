@@ -25,6 +25,7 @@ import io.barrel.p2p.internal.client.cache.EvictionsClient;
 import io.barrel.p2p.internal.client.gossip.GossipClient;
 import io.barrel.p2p.internal.client.leader.LeaderElectionClient;
 import io.barrel.p2p.internal.client.lease.Leases;
+import io.barrel.p2p.internal.client.lease.ScopeLeaseClient;
 import io.barrel.p2p.internal.client.lock.LockServices;
 import io.barrel.p2p.internal.client.lock.Locks;
 import io.barrel.p2p.internal.client.map.MapsClient;
@@ -103,6 +104,8 @@ public final class Capabilities implements Capability {
     public final SynchronizationClient synchronization;
     public final Backups backups;
 
+    final ScopeLeaseClient scopeLease;
+
     private final SharedState shared;
     private final Supplier<Optional<NodeEngine>> running;
     private final P2pMetrics nodeMetrics;
@@ -172,6 +175,7 @@ public final class Capabilities implements Capability {
                 running::get,
                 claims,
                 shared.problems);
+        this.scopeLease = new ScopeLeaseClient(leases, scope, running::get);
         this.leaders = new LeaderElectionClient(claims, leases);
         this.shards = new ShardingClient(claims);
         this.schedules = new SchedulesClient(running::get, claims, leases, notRunning);
@@ -226,6 +230,7 @@ public final class Capabilities implements Capability {
                 maps,
                 evictions,
                 locks,
+                scopeLease,
                 leases,
                 acceptor,
                 synchronization);

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.base.concurrent.ContextClassLoaders;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.lease.ScopeLeaseClient;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
 import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
@@ -103,7 +104,13 @@ public final class NodeLifecycle {
         try {
             ShutdownSteps shutdown = new ShutdownSteps();
             shutdown.step(() -> shared.problems.setRunning(false));
-            shutdown.step(this::awaitLeaving);
+            // Listeners to shards stop before the next owners begin. A warning follows if they outlast the stop too.
+            shutdown.step(() ->
+                    await(capabilities.onLeaving(), LEAVING_TIMEOUT, "all calls of ShardListener.lost have returned"));
+            shutdown.step(() -> await(
+                    capabilities.scopeLease.release(),
+                    ScopeLeaseClient.RELEASE_TIMEOUT,
+                    "the lease of the scope is released"));
             shutdown.step(() -> running.stop(handOverTimeout));
             shutdown.throwIfFailed();
         } finally {
@@ -117,18 +124,15 @@ public final class NodeLifecycle {
         }
     }
 
-    /** Waits a moment for listeners to shards, so that they stop before the next owners begin. */
-    private void awaitLeaving() {
-        CompletableFuture<Void> ready = capabilities.onLeaving();
+    private void await(CompletableFuture<Void> ready, Duration timeout, String awaited) {
         try {
             if (!ready.isDone()) {
-                shared.runtime.await(ready, LEAVING_TIMEOUT);
+                shared.runtime.await(ready, timeout);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // A warning follows if the calls outlast the stop too.
-            log.atDebug().setCause(e).log("Leaving before all calls of ShardListener.lost have returned");
+            log.atDebug().setCause(e).log("Leaving before {}", awaited);
         }
     }
 

@@ -89,7 +89,8 @@ final class NodeProblems {
             return Stream.of(ProblemCode.NODE_ISOLATED.error(
                     null,
                     "This node has lost all its peers, and keeps trying its seed nodes. Broadcasts from and to it are"
-                            + " lost.",
+                            + " lost. Without a database, it takes no work if it has lost two or more members together,"
+                            + " unless barrel.p2p.claim.during-partition is availability.",
                     checkNetwork(engine)));
         }
         ContactResults tried = engine.contactResults();

@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.task.StubClaimPort;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
@@ -72,6 +73,7 @@ public class RacingNode implements LeasePort {
     public <P extends ReplicatedState> P state(String name, Class<P> type) {
         return type.cast(new ClaimReplica(
                 ClaimConfig.DEFAULT,
+                WorkGate.Settings.OPEN,
                 new GroupScopes(Scope.NONE, group -> true),
                 ReplicaConfig.DEFAULT,
                 StandaloneReplica.statePorts(name(), 1, this::wallMillis, node -> null, new SplittableRandom(1)),
@@ -101,6 +103,16 @@ public class RacingNode implements LeasePort {
 
     @Override
     public void publishEvent(NodeEvent event) {}
+
+    @Override
+    public boolean hasSharedStore() {
+        return false;
+    }
+
+    @Override
+    public boolean isSplit() {
+        return false;
+    }
 
     @Override
     public boolean mayBeSplit() {

@@ -207,6 +207,10 @@ final class Campaign implements SeatListener {
         if (claims.isRunning() && !claims.isResponsive(isExclusive())) {
             return "This node has paused, and does not know yet who leads. Check its heap and its CPU limit";
         }
+        if (claims.isBlocked(group)) {
+            return "This node is isolated, or another side of a network partition may hold the lease of its scope."
+                    + " Check the links between the nodes, and the database if there is one";
+        }
         if (present.size() < options.minimumCandidates()) {
             return "Only " + present.size() + " of the " + options.minimumCandidates() + " candidates that"
                     + " minimumCandidates requires are present. Start more nodes, or lower minimumCandidates";

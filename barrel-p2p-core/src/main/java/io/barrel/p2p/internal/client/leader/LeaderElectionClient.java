@@ -236,6 +236,6 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                                                 + Problem.count(
                                                         election.candidates().size(), "candidate") + ".",
                                         "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit"
-                                                + " or have resigned, and whether an exclusive election can acquire its lease. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock or database_unverified until that has ended.")));
+                                                + " or have resigned, and whether an exclusive election can acquire its lease. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock, database_unverified, lease_unavailable or node_isolated until that has ended.")));
     }
 }

@@ -14,6 +14,12 @@ public interface LeasePort extends ClaimPort {
     /** Publishes an event to the application. */
     void publishEvent(NodeEvent event);
 
+    /** Whether the node keeps its durable states in a database too. */
+    boolean hasSharedStore();
+
+    /** Whether another node runs and uses the database, but cannot be reached. */
+    boolean isSplit();
+
     /** Whether the shared store may have writers that are no members: a split is proven, or this node has no peer. */
     boolean mayBeSplit();
 

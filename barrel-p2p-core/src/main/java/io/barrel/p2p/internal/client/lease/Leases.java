@@ -141,7 +141,11 @@ public final class Leases implements Capability {
     }
 
     LeaseRequest newRequest(LeasePort node, String name) {
-        return request(name, node.name() + "/" + instance + "/" + requests.incrementAndGet(), config.duration());
+        return request(name, newHolder(node), config.duration());
+    }
+
+    String newHolder(LeasePort node) {
+        return node.name() + "/" + instance + "/" + requests.incrementAndGet();
     }
 
     /** As {@link Claims#schedule}. */

@@ -186,6 +186,6 @@ public final class ShardingClient implements Sharding, Capability {
                         name,
                         "Nobody owns " + status.unowned() + " of " + Problem.count(status.partitions(), "partition")
                                 + ".",
-                        "Read the logs of the group's nodes: ShardListener.acquired may throw on one of them. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock or database_unverified until that has ended."));
+                        "Read the logs of the group's nodes: ShardListener.acquired may throw on one of them. A node that has just started waits for up to barrel.p2p.claim.arrival-timeout, and one with the problem wrong_clock, database_unverified, lease_unavailable or node_isolated until that has ended."));
     }
 }

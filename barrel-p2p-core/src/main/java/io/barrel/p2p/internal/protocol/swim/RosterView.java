@@ -74,14 +74,14 @@ public final class RosterView implements Roster {
             return null;
         }
         MemberStatus status = RosterCodec.status(entry);
-        MemberEntry gone = status.isPresent() ? null : RosterCodec.decode(entry);
+        MemberEntry lost = status == MemberStatus.ALIVE ? null : RosterCodec.decode(entry);
         return new MemberLiveness(
                 RosterCodec.incarnation(entry),
                 status.isPresent(),
                 status == MemberStatus.SUSPECT,
                 status == MemberStatus.LEFT,
-                gone != null && gone.portClosed(),
-                gone == null ? Long.MAX_VALUE : gone.since());
+                lost != null && lost.portClosed(),
+                lost == null || status.isPresent() ? Long.MAX_VALUE : lost.since());
     }
 
     /** Since when the n-th latest member with a status has had it; 0 if there are fewer. */

@@ -121,7 +121,7 @@ final class LostMembers {
                 Problem.count(lost.size(), "member") + " stopped responding without leaving the cluster: "
                         + MembershipEventLog.names(lost) + ".",
                 "Restart or replace nodes that crashed or were killed. If they still run, they may be short of heap or"
-                        + " CPU: look for node_pausing in their logs. Otherwise this is a network partition and both"
-                        + " sides run jobs: check that UDP passes between them."));
+                        + " CPU: look for node_pausing in their logs. Otherwise this is a network partition, and without"
+                        + " a database both sides may run jobs: check that UDP passes between them."));
     }
 }

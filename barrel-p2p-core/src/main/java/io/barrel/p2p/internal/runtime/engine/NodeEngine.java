@@ -353,13 +353,22 @@ public final class NodeEngine
     }
 
     @Override
+    public boolean hasSharedStore() {
+        return durability.isShared();
+    }
+
+    @Override
+    public boolean isSplit() {
+        return durability.isSplit();
+    }
+
+    @Override
     public boolean mayBeSplit() {
-        return durability.isSplit() || roster().count(MemberStatus.ALIVE) <= 1;
+        return isSplit() || roster().count(MemberStatus.ALIVE) <= 1;
     }
 
     @Override
     public CompletableFuture<Void> reconcile() {
-
         return CompletableFuture.allOf(DurableStates.of(this).completeNames().stream()
                 .map(stateName -> durability.reconciled(stateName, driver.commands()::flush))
                 .toArray(CompletableFuture[]::new));

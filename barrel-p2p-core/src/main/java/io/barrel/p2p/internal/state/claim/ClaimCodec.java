@@ -131,7 +131,7 @@ final class ClaimCodec {
         return new ScopedParticipant(owner, ScopeCodec.decode(from.getScope()), seniority, from.getYields());
     }
 
-    private static ClaimProto.ClaimValue parse(ByteString value) {
+    static ClaimProto.ClaimValue parse(ByteString value) {
         return Protobufs.parse("a claim", () -> ClaimProto.ClaimValue.parseFrom(value));
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of all participants of a group, and who has which seat as a result. On the loop. */
@@ -277,6 +278,24 @@ final class ClaimGroup {
                 }
             }
         }
+    }
+
+    /** The scopes of the selected nodes that have a claim, whether they are present or lost. */
+    List<Scope> scopes(Predicate<NodeId> selected) {
+        return all(selected).map(each -> each.party().scope()).toList();
+    }
+
+    /** Whether one of the selected nodes, present or lost, shares the name and works without a lease. */
+    boolean hasNodeWithoutLease(Predicate<NodeId> selected) {
+        return all(selected)
+                .anyMatch(each ->
+                        !each.claim().exclusive() && each.party().scope().shares(localScope));
+    }
+
+    private Stream<ClaimEntry> all(Predicate<NodeId> selected) {
+        return Stream.concat(claims.values().stream(), superseded.values().stream())
+                .filter(each ->
+                        !each.party().yields() && selected.test(each.party().node()));
     }
 
     /** The nodes that have a claim, whatever their scope. */

@@ -67,6 +67,7 @@ public final class ClaimReplica extends OwnedState {
     private final GroupScopes scopes;
     private final StartupGate startupGate;
     private final Seniority seniority;
+    private final WorkGate workGate;
     private long wakeAt = Long.MAX_VALUE;
 
     /** Whether the clock of this node is right. */
@@ -78,6 +79,7 @@ public final class ClaimReplica extends OwnedState {
     /** Creates a replica that knows no claims yet. */
     public ClaimReplica(
             ClaimConfig config,
+            WorkGate.Settings gate,
             GroupScopes scopes,
             ReplicaConfig replica,
             StatePorts ports,
@@ -85,7 +87,11 @@ public final class ClaimReplica extends OwnedState {
         super(NAME, replica, ports, effects);
         this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
         this.scopes = scopes;
-        this.view = new ClaimView(scopes, ports.pauses());
+        MergeDelay merge =
+                new MergeDelay(config.arrivalTimeout().toMillis(), List.of(this::completedSyncs, gate.scheduleSyncs()));
+        this.workGate = new WorkGate(
+                gate.guard(), ports.self(), scopes, this::liveness, entry -> liveness.isValid(entry, now()), merge);
+        this.view = new ClaimView(scopes, ports.pauses(), workGate::isBlocked);
         this.seniority = new Seniority(ports.self(), scopes, ports.clock());
     }
 
@@ -97,6 +103,11 @@ public final class ClaimReplica extends OwnedState {
     /** Over which names this node yields to other applications. Any thread. */
     public Seniority seniority() {
         return seniority;
+    }
+
+    /** What keeps this node from working on the wrong side of a network partition. */
+    public WorkGate workGate() {
+        return workGate;
     }
 
     /** Whether this node has the seat of an election, or is about to. */
@@ -146,9 +157,14 @@ public final class ClaimReplica extends OwnedState {
         }
         ByteString value = forgotten ? null : entry.value();
         String name = GroupScopes.group(entry.name());
+        if (name.equals(LeaseStatus.SUBJECT)) {
+            workGate.confirmations.onStatus(entry, value == null ? null : LeaseStatus.decode(value), now());
+        }
         if (value == null) {
             group(name).remove(entry);
             owners.remove(entry.owner(), entry.name());
+        } else if (name.equals(LeaseStatus.SUBJECT)) {
+            owners.put(entry.owner(), entry.name(), entry.incarnation());
         } else {
             group(name).put(entry, ClaimCodec.decode(value), ClaimCodec.party(entry.owner(), value));
             if (owners.put(entry.owner(), entry.name(), entry.incarnation()) && isOfTask(name)) {
@@ -187,6 +203,9 @@ public final class ClaimReplica extends OwnedState {
             if (!check.expectsPeers() && startupGate.linkedSince() > now()) {
                 seniority.onClusterKnown(participations).forEach(changed::addInBulk);
             }
+            return CommandResult.DONE;
+        }
+        if (command instanceof WorkGate.Review) {
             return CommandResult.DONE;
         }
         ClaimCommand claim = (ClaimCommand) command;
@@ -245,6 +264,7 @@ public final class ClaimReplica extends OwnedState {
         return clockValid
                 && !group(name).view().yields()
                 && startupGate.isOpen()
+                && !workGate.standsAside(name)
                 && (!catchingUp || participation.awaitsLease())
                 && !isLeftToNonMember(name, participation);
     }
@@ -333,22 +353,46 @@ public final class ClaimReplica extends OwnedState {
         if (hasCompletedSync() || startupGate.isOpen()) {
             seniority.onClusterKnown(participations).forEach(changed::addInBulk);
         }
+        reviewWorkGate();
+        boolean neededLease = workGate.needsLease();
         review();
+        if (neededLease != workGate.needsLease()) {
+            reviewWorkGate();
+        }
+        if (workGate.pollChanged()) {
+            output(new StateOutput.Notify(new WorkGate.Changed()));
+        }
         scheduleWakeup();
+    }
+
+    /** The status that a holder publishes confirms the holder too, so the gate is reviewed again after that. */
+    private void reviewWorkGate() {
+        if (workGate.review(startupGate.isOpen(), clockValid && startupGate.isMember(), now())) {
+            reviewAll();
+        }
+        LeaseStatus status = workGate.needsLease() ? workGate.confirmations.pollStatus(now()) : null;
+        if (status != null && hasCapacityFor(LeaseStatus.SUBJECT)) {
+            publish(LeaseStatus.SUBJECT, status.encode());
+            reviewWorkGate();
+        }
     }
 
     private void dispatch(StateInput input) {
         if (input instanceof StateInput.MemberChanged member) {
             startupGate.onMemberChanged(liveness(member.node()), now());
+            workGate.onMemberChanged(member.node(), now());
             reviewGroupsOf(member.node());
         } else if (input instanceof ReplicaInput.NeighbourUp up) {
             boolean isFirst = startupGate.linkedSince() == Long.MAX_VALUE;
             startupGate.onNeighbourUp(up.peer(), completedSyncs(), now());
+            workGate.onNeighbourUp(now());
             if (isFirst) {
                 reviewAll();
             }
         } else if (input instanceof ReplicaInput.NeighbourDown down) {
-            startupGate.onNeighbourDown(down.peer());
+            if (startupGate.onNeighbourDown(down.peer())) {
+                workGate.onLastNeighbourDown(down.peer());
+            }
         } else if (input instanceof StateInput.Leaving) {
             startupGate.onLeave();
             participations.forEach((name, participation) -> {
@@ -374,6 +418,7 @@ public final class ClaimReplica extends OwnedState {
             }
         } else if (input instanceof StateInput.WakeUp) {
             wakeAt = Long.MAX_VALUE;
+            workGate.topics.topics().forEach(changed::addInBulk);
         } else if (input instanceof StateInput.Execute
                 || input instanceof StateInput.KeepTombstones
                 || input instanceof StateInput.Notified
@@ -420,6 +465,10 @@ public final class ClaimReplica extends OwnedState {
                 if (group.view().yields()) {
                     participation.loseAll(LossReason.OUTBID);
                 }
+                participation.setBlocked(workGate.check(name, participation, group, now()));
+                if (workGate.standsAside(name)) {
+                    participation.loseAll(LossReason.LEASE_EXPIRED);
+                }
                 long readUntil = ports().pauses().health().readUntil(now());
                 long linkedSince = startupGate.linkedSince();
                 long quietAt = isOfTask(name) && linkedSince <= now() ? quietAt() : Long.MIN_VALUE;
@@ -446,6 +495,7 @@ public final class ClaimReplica extends OwnedState {
         if (value == null) {
             participations.remove(name);
             seniority.onQuit(name);
+            workGate.forget(name);
         } else {
             participations.put(name, participation);
         }
@@ -464,7 +514,7 @@ public final class ClaimReplica extends OwnedState {
 
     private void scheduleWakeup() {
         long next = Math.min(liveness.nextExpiryAt(now()), participations.nextDueAt());
-        next = Math.min(next, changed.nextBatchAt(now()));
+        next = Math.min(next, Math.min(changed.nextBatchAt(now()), workGate.nextReviewAt(now())));
         if (participations.hasSeats()) {
             next = Math.min(next, now() + HOLDER_HEARTBEAT_MILLIS);
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The groups as seen by other threads. The loop writes it; reading a group is one lookup in a concurrent map. */
 public final class ClaimView {
@@ -15,11 +16,13 @@ public final class ClaimView {
     private final PauseDetector.Watch pauses;
     private final LocalHealth health;
     private final GroupScopes scopes;
+    private final Predicate<String> isBlocked;
 
     /** Since when this node may claim; {@link Long#MAX_VALUE} before the {@link StartupGate} first opens. */
     private volatile long openSince = Long.MAX_VALUE;
 
-    ClaimView(GroupScopes scopes, PauseDetector pauses) {
+    ClaimView(GroupScopes scopes, PauseDetector pauses, Predicate<String> isBlocked) {
+        this.isBlocked = isBlocked;
         this.pauses = pauses.watch(PauseDetector.FAILOVER_MILLIS);
         this.health = pauses.health();
         this.scopes = scopes;
@@ -38,6 +41,11 @@ public final class ClaimView {
     /** The group of that name; one without participants if this node does not know it. */
     public GroupView group(String name) {
         return groups.getOrDefault(name, GroupView.NONE);
+    }
+
+    /** Whether this node must not do the work of a group, because another side of a network partition may. */
+    public boolean isBlocked(String group) {
+        return isBlocked.test(group);
     }
 
     /** The names of the groups that have participants. */

@@ -53,6 +53,11 @@ public final class GroupScopes {
         return scope;
     }
 
+    /** Whether no scope applies to a group. */
+    boolean isClusterWide(String group) {
+        return isClusterWide.test(group);
+    }
+
     /** The scope of this node in a group. */
     Scope scopeIn(String group) {
         return isClusterWide.test(group) ? Scope.NONE : scope;

@@ -20,7 +20,12 @@ public final class LeaderEvents {
 
     /** Whether a group is an election of the application. */
     static boolean isOfApplication(String group) {
-        return NAMES.matches(group) && !NAMES.name(group).startsWith(LOCK_PREFIX);
+        return NAMES.matches(group) && !isOfLock(group);
+    }
+
+    /** Whether a group is the election of a lock. */
+    static boolean isOfLock(String group) {
+        return NAMES.matches(group) && NAMES.name(group).startsWith(LOCK_PREFIX);
     }
 
     static List<LeaderChanged> of(String group, GroupView before, GroupView after) {

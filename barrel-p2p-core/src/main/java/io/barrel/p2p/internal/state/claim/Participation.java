@@ -61,6 +61,7 @@ final class Participation {
     private boolean quitting;
     private boolean draining;
     private boolean heldElsewhere;
+    private boolean blocked;
     private @Nullable NodeId withoutLease;
 
     /**
@@ -201,6 +202,16 @@ final class Participation {
     /** Releases all seats without naming a successor, because the application may still be working. */
     void loseAll(LossReason reason) {
         List.copyOf(seats.keySet()).forEach(seat -> lose(seat, reason));
+    }
+
+    /** While there is a reason, this node holds no seat. It still claims seats, and they settle. */
+    void setBlocked(@Nullable LossReason reason) {
+        if (reason != null && !blocked) {
+            List.copyOf(seats.keySet()).stream()
+                    .filter(seat -> !Objects.requireNonNull(seats.get(seat)).is(State.SETTLING))
+                    .forEach(seat -> lose(seat, reason));
+        }
+        blocked = reason != null;
     }
 
     /** The application has finished with a seat that moves. */
@@ -346,7 +357,7 @@ final class Participation {
 
     /** Holds the seats that no other node has claimed for long enough. An unreachable node waits for the others. */
     private void settle(ClaimGroup known, long linkedSince, long readUntil, long quietAt, long now) {
-        if (linkedSince > now) {
+        if (linkedSince > now || blocked) {
             return;
         }
         seats.replaceAll((seat, local) -> {
@@ -398,7 +409,7 @@ final class Participation {
             return;
         }
         if (handOvers.isReservedFor(seat, self, now)) {
-            if (readUntil < now) {
+            if (readUntil < now || blocked) {
                 // After a pause, the others may stop waiting for this node before they get its claim.
                 seats.put(seat, new LocalSeat(fence, State.SETTLING, now));
                 wakeAt(now + StartupGate.CHECK_MILLIS);

@@ -77,10 +77,18 @@ final class StartupGate {
         }
     }
 
-    void onNeighbourDown(NodeId peer) {
-        if (neighbours.remove(peer) && neighbours.isEmpty()) {
+    /** Returns whether that was the last neighbour. */
+    boolean onNeighbourDown(NodeId peer) {
+        boolean last = neighbours.remove(peer) && neighbours.isEmpty();
+        if (last) {
             linkedSince = Long.MAX_VALUE;
         }
+        return last;
+    }
+
+    /** Whether this node has not left its cluster, and is not held. */
+    boolean isMember() {
+        return !left && !held;
     }
 
     /**

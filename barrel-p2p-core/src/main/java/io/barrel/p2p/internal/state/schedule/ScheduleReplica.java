@@ -158,6 +158,11 @@ public final class ScheduleReplica implements DurableState {
         return replica.sync();
     }
 
+    /** How many anti-entropy sessions with other nodes have completed. */
+    public long completedSyncs() {
+        return replica.sessionsCompleted();
+    }
+
     /** Brings this replica up to date after a pause. */
     public CatchUp catchUp() {
         return replica.catchUp();

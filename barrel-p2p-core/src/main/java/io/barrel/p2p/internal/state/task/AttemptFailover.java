@@ -126,9 +126,11 @@ public final class AttemptFailover {
                         .anyMatch(participant -> participant.node().equals(assignee));
     }
 
-    /** Whether this node is the assignee, and the holder of the seat still waits for it. */
-    boolean isAssignedHere(JobState state, long wall) {
-        return ports.self().equals(state.attempt().assignee()) && wall < state.notBefore() - MARGIN_MILLIS;
+    /** Whether this node is the assignee and may work, and the holder of the seat still waits for it. */
+    boolean isAssignedHere(String name, JobState state, long wall) {
+        return ports.self().equals(state.attempt().assignee())
+                && wall < state.notBefore() - MARGIN_MILLIS
+                && !claims.isBlocked(groups.apply(name));
     }
 
     /** When an assignee without a thread is to ask for more time. */

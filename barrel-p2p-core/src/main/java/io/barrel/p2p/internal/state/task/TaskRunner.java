@@ -252,7 +252,7 @@ public final class TaskRunner {
         }
         long wall = wall();
         // If this node cannot begin the attempt, the holder of the seat takes it over.
-        if (failover.isAssignedHere(state, wall) && !runs.isBlocked(task.name) && runs.isFitFor(task.name)) {
+        if (failover.isAssignedHere(task.name, state, wall) && !runs.isBlocked(task.name) && runs.isFitFor(task.name)) {
             runAssigned(task, state, wall);
         }
     }

@@ -50,6 +50,7 @@ class ClaimReplicaFuzzTests extends FuzzedState {
     private void play(FuzzedRandom random) {
         ClaimReplica replica = new ClaimReplica(
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
+                WorkGate.Settings.OPEN,
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports(random),

@@ -28,6 +28,7 @@ class ClaimReplicaTests {
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final ClaimReplica replica = new ClaimReplica(
             ClaimConfig.DEFAULT,
+            WorkGate.Settings.OPEN,
             new GroupScopes(Scope.of("orders", "orders"), group -> false),
             ReplicaConfig.DEFAULT,
             statePorts(NodeId.of("self@h"), INCARNATION, () -> EPOCH, roster::get, new SplittableRandom(1)),

@@ -21,6 +21,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.AttemptState;
 import io.barrel.p2p.internal.state.task.JobState;
@@ -69,6 +70,7 @@ class ReminderSchedulerFuzzTests extends FuzzedState {
         StatePorts ports = ports(random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
+                WorkGate.Settings.OPEN,
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports,

@@ -19,6 +19,7 @@ import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
@@ -61,6 +62,7 @@ class ReminderSchedulerTests {
     private final StatePorts ports = statePorts(SELF, EPOCH << 16, this::wall, node -> null, new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
+            WorkGate.Settings.OPEN,
             new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,

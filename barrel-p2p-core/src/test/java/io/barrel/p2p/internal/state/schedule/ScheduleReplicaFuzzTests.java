@@ -24,6 +24,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.job.JobOperations;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
@@ -75,6 +76,7 @@ class ScheduleReplicaFuzzTests extends FuzzedState {
         StatePorts ports = ports(random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
+                WorkGate.Settings.OPEN,
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports,

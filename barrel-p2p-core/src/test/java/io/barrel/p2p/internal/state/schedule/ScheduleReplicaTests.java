@@ -20,6 +20,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.task.AttemptState;
@@ -80,6 +81,7 @@ class ScheduleReplicaTests {
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
+            WorkGate.Settings.OPEN,
             new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,

@@ -22,6 +22,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
+import io.barrel.p2p.internal.state.claim.WorkGate;
 import io.barrel.p2p.internal.state.reminder.ReminderTopic;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -101,6 +102,7 @@ class FinishedReminders {
                     new PauseDetector());
             ClaimView claims = new ClaimReplica(
                             ClaimConfig.DEFAULT,
+                            WorkGate.Settings.OPEN,
                             new GroupScopes(Scope.NONE, anyGroup -> true),
                             ReplicaConfig.DEFAULT,
                             ports,

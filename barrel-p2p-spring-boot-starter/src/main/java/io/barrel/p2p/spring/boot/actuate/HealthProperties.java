@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     service. A neighbour that is known to have stopped still counts. The first pod has no peer yet, so if the minimum
  *     is 1 and DNS lists only this pod for 30 s, it becomes ready anyway.
  * @param isolated Health of a node whose neighbours have all fallen silent, as in a network partition. With up, such a
- *     node keeps serving alone.
+ *     node keeps serving requests alone. This does not affect jobs and leaders.
  * @param readyDnsName DNS name that lists only the ready instances, such as that of a second headless service. It tells
  *     a new node whether another instance is serving. If one is, the node waits for its peers; if none is, it may start
  *     the cluster. This needs a minimum of 1 peer.

@@ -6,10 +6,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The leases of exclusive elections and jobs.
+ * The leases of the scope, and of exclusive elections and jobs.
  *
- * @param duration How long the lease of an exclusive election, job or lock lasts unless it is renewed. Failover after a
- *     crash can take this long.
+ * @param duration How long the lease of the scope, or of an exclusive election or job, lasts unless it is renewed.
+ *     Failover after a crash of its holder can take this long.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".lease")
 public record LeaseProperties(@DefaultValue("15s") Duration duration) {}

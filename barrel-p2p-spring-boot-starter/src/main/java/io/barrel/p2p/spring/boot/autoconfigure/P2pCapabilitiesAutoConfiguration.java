@@ -103,11 +103,11 @@ public final class P2pCapabilitiesAutoConfiguration {
             Environment environment) {
         return builder -> {
             LeaseArbiter leases = arbiter.getIfAvailable();
-            boolean leasesLocks = leases != null
-                    && database.stream().anyMatch(JdbcProperties::enabled)
-                    && claims.duringPartition() == PartitionPolicy.CONSISTENCY;
+            boolean withDatabase = leases != null && database.stream().anyMatch(JdbcProperties::enabled);
+            boolean leasesLocks = withDatabase && claims.duringPartition() == PartitionPolicy.CONSISTENCY;
             builder.with(LeaseConfig.builder()
                     .arbiter(leases)
+                    .withDatabase(withDatabase)
                     .duration(lease.duration())
                     .lockGuarantee(Objects.requireNonNullElse(
                             locks.guarantee(), leasesLocks ? Guarantee.EXCLUSIVE : Guarantee.BEST_EFFORT))

@@ -23,7 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param store The store for maps, reminders and jobs.
  * @param outbox Reminders in the caller's transaction.
  * @param exactlyOnce Deduplication of exactlyOnce runs.
- * @param lease Leases for exclusive elections, jobs and locks.
+ * @param lease Leases for the scope, for locks, and for exclusive elections and jobs.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".jdbc")
 public record JdbcProperties(
@@ -98,9 +98,10 @@ public record JdbcProperties(
     }
 
     /**
-     * Leases for exclusive elections, jobs and locks.
+     * Leases for the scope, for locks, and for exclusive elections and jobs.
      *
-     * @param enabled Whether exclusive elections, jobs and locks keep their leases in the table p2p_lease.
+     * @param enabled Whether leases are kept in the table p2p_lease. Without them, both sides of a network partition
+     *     can work.
      * @param always Whether every election, job, lock and reminder topic takes a lease in the database. Set it if the
      *     instances cannot reach each other.
      */

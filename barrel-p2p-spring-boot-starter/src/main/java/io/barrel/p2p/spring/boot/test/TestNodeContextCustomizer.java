@@ -41,6 +41,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
     private static final String JDBC = P2pProperties.PREFIX + ".jdbc.enabled";
     private static final String JDBC_DISCOVERY = P2pProperties.PREFIX + ".jdbc.discovery.enabled";
 
+    private static final String DURING_PARTITION = P2pProperties.PREFIX + ".claim.during-partition";
     private static final String CLUSTER_NAME = P2pProperties.PREFIX + ".cluster-name";
 
     /** The class is named as text, because no other package may import {@code autoconfigure}. */
@@ -111,6 +112,10 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         } else if (written.belowTest(JDBC) && !asksForDiscovery) {
             values.put(JDBC_DISCOVERY, false);
             unused.add(JDBC_DISCOVERY);
+        }
+        if (hasDatabase && !written.byTest(DURING_PARTITION)) {
+            // Another context, or a run that was killed, may hold a lease.
+            values.put(DURING_PARTITION, "availability");
         }
         if (!written.aboveApplication(DATA_DIR)) {
             Map<String, Object> ofTest = written.inFiles(DATA_DIR);

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.internal.base.problem.Problem;
+import io.barrel.p2p.internal.client.lease.ScopeLease;
 import io.barrel.p2p.leader.LeaseArbiter;
 import io.barrel.p2p.leader.LeaseRequest;
 import java.time.Duration;
@@ -119,8 +120,9 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
                 .thenAccept(released -> {});
     }
 
+    /** The lease of a scope needs no kept connection, because its side goes on while it cannot be renewed. */
     private void track(LeaseRequest request, boolean isHeld) {
-        if (isHeld) {
+        if (isHeld && !request.name().startsWith(ScopeLease.NAME)) {
             held.put(request.holder(), System.nanoTime() + request.duration().toNanos());
         } else {
             held.remove(request.holder());

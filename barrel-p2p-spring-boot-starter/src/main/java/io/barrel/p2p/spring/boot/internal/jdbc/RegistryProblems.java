@@ -23,11 +23,13 @@ final class RegistryProblems {
                         ? ProblemCode.NODE_UNREACHABLE.warning(
                                 name,
                                 unreachable + "With barrel.p2p.jdbc.lease.always, jobs, reminders and maps work; cache"
-                                        + " evictions, messages, services and shards do not.",
+                                        + " evictions, messages and services do not, and shards are not spread.",
                                 open + ", if you need those.")
                         : ProblemCode.NODE_UNREACHABLE.error(
                                 name,
-                                unreachable + "Both may lead, and run the same jobs and reminders.",
+                                unreachable + "Cache evictions, messages and services do not reach it. Only one side of"
+                                        + " the network partition leads and runs jobs and reminders, or both with"
+                                        + " barrel.p2p.claim.during-partition=availability.",
                                 open + ". If there is no network between them, set barrel.p2p.jdbc.lease.always=true.");
             case COPIED_DATABASE ->
                 ProblemCode.DATABASE_COPIED.warning(

@@ -1,0 +1,57 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.internal.base.proto.ClaimProto;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.scope.ScopeCodec;
+import io.barrel.p2p.scope.Scope;
+
+/**
+ * What a node tells the others about the lease of its scope. It is replicated as a claim that takes no seat.
+ *
+ * @param confirmed whether it has a confirmation that it has not returned
+ * @param working whether it may hold seats
+ * @param holder whether it holds the lease
+ * @param confirmsMillis for how long a holder confirms the nodes that receive this; 0 revokes its confirmations
+ * @param contested whether the holder knows of a node that waits for the lease
+ * @param intact whether the holder has lost no member that may be on another side
+ */
+record LeaseStatus(
+        Scope scope,
+        boolean confirmed,
+        boolean working,
+        boolean holder,
+        long confirmsMillis,
+        boolean contested,
+        boolean intact) {
+
+    /** The subject of its entry. */
+    static final String SUBJECT = "lease:";
+
+    ByteString encode() {
+        return ClaimProto.ClaimValue.newBuilder()
+                .setSeats(1)
+                .setScope(ScopeCodec.encode(scope))
+                .setLease(ClaimProto.LeaseStatus.newBuilder()
+                        .setConfirmed(confirmed)
+                        .setWorking(working)
+                        .setHolder(holder)
+                        .setConfirmsMillis((int) confirmsMillis)
+                        .setContested(contested)
+                        .setIntact(intact))
+                .build()
+                .toByteString();
+    }
+
+    static LeaseStatus decode(ByteString value) {
+        ClaimProto.ClaimValue claim = ClaimCodec.parse(value);
+        ClaimProto.LeaseStatus from = claim.getLease();
+        return new LeaseStatus(
+                ScopeCodec.decode(claim.getScope()),
+                from.getConfirmed(),
+                from.getWorking(),
+                from.getHolder(),
+                Math.min(Confirmations.MILLIS, Integer.toUnsignedLong(from.getConfirmsMillis())),
+                from.getContested(),
+                from.getIntact());
+    }
+}
