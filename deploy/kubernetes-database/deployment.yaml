@@ -58,8 +58,8 @@ spec:
             # user write.
             - name: BARREL_P2P_DATADIR
               value: /tmp/barrel-p2p
-            # Without UDP, each pod runs every job and every reminder. With this setting, a lease in the database prevents that. Its
-            # price is that no job, reminder or leader runs while the database is down, and that one pod fires all reminders of a topic.
+            # Without UDP, one pod does all the work. With this setting, the pods cooperate through the database. Its price is
+            # that no job, reminder or leader runs while the database is down, and that one pod fires all reminders of a topic.
             # - name: BARREL_P2P_JDBC_LEASE_ALWAYS
             #   value: "true"
             # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.

@@ -3,9 +3,10 @@ package io.barrel.p2p.leader;
 /** How strictly an election, a job or a lock has only one holder. */
 public enum Guarantee {
     /**
-     * One leader, as long as there is no network partition and no long GC pause. During a network partition, each side
-     * may have a leader (split-brain), and after a pause there may be two for a moment. If two leaders must never act
-     * at the same time, the resource has to check the {@linkplain Leadership#fence() fencing token}.
+     * One leader, as long as there is no network partition and no long GC pause. Without a database, each side of a
+     * network partition may have a leader (split-brain). With one, and after a pause, there may be two for a moment. If
+     * two leaders must never act at the same time, the resource has to check the {@linkplain Leadership#fence() fencing
+     * token}.
      */
     BEST_EFFORT,
     /**

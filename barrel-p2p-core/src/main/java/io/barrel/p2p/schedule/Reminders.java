@@ -15,8 +15,8 @@ import java.util.function.Function;
  *
  * <p>Each has a topic, which selects its handler, and a name that is unique in its topic. Delivery is at-least-once,
  * unless its options allow it to be skipped. Normally a reminder fires once, on one node. If that node dies, or the
- * handler fails, it fires again, with the same {@link Occurrence#id}. During a network partition it fires on each side
- * that has a handler.
+ * handler fails, it fires again, with the same {@link Occurrence#id}. Without a database, it can fire on each side of a
+ * network partition.
  */
 public interface Reminders {
 

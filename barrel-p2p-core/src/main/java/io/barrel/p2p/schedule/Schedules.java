@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
  * Runs scheduled jobs, each time on one of the nodes that have the job. Thread-safe.
  *
  * <p>Normally each occurrence runs once. If its node dies during the run, another node runs it again, with the same
- * {@link Occurrence#id}. During a network partition it runs on each side. Every node keeps the state of all jobs on
- * disk. So after all nodes have stopped, each job continues from the tick it had reached.
+ * {@link Occurrence#id}. Without a database, it can run on each side of a network partition. Every node keeps the
+ * state of all jobs on disk. So after all nodes have stopped, each job continues from the tick it had reached.
  *
  * <p>The operations {@link #runNow}, {@link #interrupt}, {@link #pause}, {@link #resume} and {@link #delete} need a
  * synchronized node. On a job that this node has, they wait up to 30 s for that, and need no earlier run or election.

@@ -8,9 +8,9 @@ import java.util.Set;
 
 /**
  * A shard group in which this node takes part. Normally each partition has one owner, and the next one begins only
- * after the former has finished. During a network partition, each side has an owner (split-brain), and after a long GC
- * pause there may be two for a moment. If two owners must never act at the same time, the resource has to check the
- * {@linkplain #held fencing token}. Thread-safe.
+ * after the former has finished. Without a database, each side of a network partition can have an owner (split-brain),
+ * and after a long GC pause there may be two for a moment. If two owners must never act at the same time, the resource
+ * has to check the {@linkplain #held fencing token}. Thread-safe.
  */
 public interface ShardGroup extends AutoCloseable {
 

@@ -42,7 +42,8 @@ public final class NameCheck {
             return true;
         }
         // A job or topic enters its group in a later step, which only the second command is sure to follow.
-        if (check(node) && check(node) && !isPending()) {
+        boolean entered = check(node);
+        if (entered && check(node) && !isPending()) {
             return true;
         }
         succeeds(new CompletableFuture<>(), POLL);

@@ -126,6 +126,7 @@ public final class ScopeLease {
         });
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // withdrawing does not fail
     private void review() {
         long now = node.now();
         report(now);
@@ -134,7 +135,7 @@ public final class ScopeLease {
             reconcile(now);
         }
         if (leaving && (state == State.FOLLOWING ? !calling || failure != null : now >= validUntil)) {
-            rivals.withdraw().whenComplete((done, never) -> released.complete(null));
+            rivals.withdraw().thenRun(() -> released.complete(null));
         } else if (!calling) {
             step(now);
         }

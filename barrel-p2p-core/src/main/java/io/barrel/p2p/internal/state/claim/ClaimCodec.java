@@ -131,7 +131,35 @@ final class ClaimCodec {
         return new ScopedParticipant(owner, ScopeCodec.decode(from.getScope()), seniority, from.getYields());
     }
 
-    static ClaimProto.ClaimValue parse(ByteString value) {
+    static ByteString encode(LeaseStatus status) {
+        return ClaimProto.ClaimValue.newBuilder()
+                .setSeats(1)
+                .setScope(ScopeCodec.encode(status.scope()))
+                .setLease(ClaimProto.LeaseStatus.newBuilder()
+                        .setConfirmed(status.confirmed())
+                        .setWorking(status.working())
+                        .setHolder(status.holder())
+                        .setConfirmsMillis((int) status.confirmsMillis())
+                        .setContested(status.contested())
+                        .setIntact(status.intact()))
+                .build()
+                .toByteString();
+    }
+
+    static LeaseStatus leaseStatus(ByteString value) {
+        ClaimProto.ClaimValue claim = parse(value);
+        ClaimProto.LeaseStatus from = claim.getLease();
+        return new LeaseStatus(
+                ScopeCodec.decode(claim.getScope()),
+                from.getConfirmed(),
+                from.getWorking(),
+                from.getHolder(),
+                Math.min(Confirmations.MILLIS, Integer.toUnsignedLong(from.getConfirmsMillis())),
+                from.getContested(),
+                from.getIntact());
+    }
+
+    private static ClaimProto.ClaimValue parse(ByteString value) {
         return Protobufs.parse("a claim", () -> ClaimProto.ClaimValue.parseFrom(value));
     }
 

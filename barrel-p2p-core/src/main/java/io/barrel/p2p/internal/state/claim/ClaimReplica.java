@@ -158,7 +158,7 @@ public final class ClaimReplica extends OwnedState {
         ByteString value = forgotten ? null : entry.value();
         String name = GroupScopes.group(entry.name());
         if (name.equals(LeaseStatus.SUBJECT)) {
-            workGate.confirmations.onStatus(entry, value == null ? null : LeaseStatus.decode(value), now());
+            workGate.confirmations.onStatus(entry, value == null ? null : ClaimCodec.leaseStatus(value), now());
         }
         if (value == null) {
             group(name).remove(entry);
@@ -372,7 +372,7 @@ public final class ClaimReplica extends OwnedState {
         }
         LeaseStatus status = workGate.needsLease() ? workGate.confirmations.pollStatus(now()) : null;
         if (status != null && hasCapacityFor(LeaseStatus.SUBJECT)) {
-            publish(LeaseStatus.SUBJECT, status.encode());
+            publish(LeaseStatus.SUBJECT, ClaimCodec.encode(status));
             reviewWorkGate();
         }
     }

@@ -1,8 +1,5 @@
 package io.barrel.p2p.internal.state.claim;
 
-import io.barrel.p2p.internal.base.proto.ClaimProto;
-import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import io.barrel.p2p.internal.state.scope.ScopeCodec;
 import io.barrel.p2p.scope.Scope;
 
 /**
@@ -26,32 +23,4 @@ record LeaseStatus(
 
     /** The subject of its entry. */
     static final String SUBJECT = "lease:";
-
-    ByteString encode() {
-        return ClaimProto.ClaimValue.newBuilder()
-                .setSeats(1)
-                .setScope(ScopeCodec.encode(scope))
-                .setLease(ClaimProto.LeaseStatus.newBuilder()
-                        .setConfirmed(confirmed)
-                        .setWorking(working)
-                        .setHolder(holder)
-                        .setConfirmsMillis((int) confirmsMillis)
-                        .setContested(contested)
-                        .setIntact(intact))
-                .build()
-                .toByteString();
-    }
-
-    static LeaseStatus decode(ByteString value) {
-        ClaimProto.ClaimValue claim = ClaimCodec.parse(value);
-        ClaimProto.LeaseStatus from = claim.getLease();
-        return new LeaseStatus(
-                ScopeCodec.decode(claim.getScope()),
-                from.getConfirmed(),
-                from.getWorking(),
-                from.getHolder(),
-                Math.min(Confirmations.MILLIS, Integer.toUnsignedLong(from.getConfirmsMillis())),
-                from.getContested(),
-                from.getIntact());
-    }
 }

@@ -199,7 +199,7 @@ public final class WorkGate {
 
     private boolean mayWork(String name, ClaimGroup group, long now) {
         needsLease = guard == Guard.LEASE;
-        return needsLease && scopes.isClusterWide(name)
+        return (needsLease && scopes.isClusterWide(name))
                 ? topics.mayWork(name, group.scopes(this::hasNotLeft), now)
                 : open;
     }
