@@ -2,8 +2,11 @@ package io.barrel.p2p.spring.boot.shedlock;
 
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.JOB;
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pJdbcAutoConfiguration;
@@ -26,9 +29,9 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Which settings give locks a lease. The instances share the database, and never reach each other. */
+/** Which settings give locks and other work a lease. The instances share the database, and never reach each other. */
 @Tag("long")
-class LocksWithADatabaseTests {
+class DefaultLeasesTests {
 
     private static final String AVAILABILITY = "barrel.p2p.claim.during-partition=availability";
 
@@ -81,6 +84,34 @@ class LocksWithADatabaseTests {
                     assertThat(held).hasSize(holders);
                     lock(b).orElseThrow().unlock();
                 }));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"barrel.p2p.enabled=true, 1", AVAILABILITY + ", 2"})
+    void electionHasOneLeaderUnlessTheSettingsChooseOtherwise(String setting, int leaders) {
+        instance("a", url)
+                .withPropertyValues(setting)
+                .run(a -> instance("b", url)
+                        .withPropertyValues(setting, "barrel.p2p.lease.duration=1s")
+                        .run(b -> {
+                            BarrelP2p first = a.getBean(BarrelP2p.class);
+                            BarrelP2p second = b.getBean(BarrelP2p.class);
+                            first.leaders().campaign("rollup");
+                            await().atMost(AWAIT_TIMEOUT)
+                                    .until(() -> first.leaders().isLeader("rollup"));
+                            second.leaders().campaign("rollup");
+                            await().atMost(AWAIT_TIMEOUT)
+                                    .until(() -> second.leaders().isLeader("rollup") || waits(second));
+
+                            assertThat(List.of(first, second))
+                                    .filteredOn(node -> node.leaders().isLeader("rollup"))
+                                    .hasSize(leaders);
+                        }));
+    }
+
+    private static boolean waits(BarrelP2p node) {
+        return node.problems().current().stream()
+                .anyMatch(problem -> problem.code().id().equals("lease_unavailable"));
     }
 
     @Test
