@@ -52,7 +52,8 @@ class DepartedMemberTests {
             cluster.advance(Duration.ofMinutes(13));
             assertThat(all)
                     .filteredOn(candidacy -> candidacy.leadership().isPresent())
-                    .hasSize(2);
+                    .as("an isolated node does not lead")
+                    .hasSize(partitioned);
 
             cluster.heal();
             cluster.await(

@@ -51,12 +51,12 @@ final class Deployment implements SimProtocols.Listener {
      * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not
      */
     Deployment(long seed, boolean handlers, boolean staticContacts) {
-        this(seed, handlers, staticContacts, NAMES);
+        this(seed, handlers, staticContacts, NAMES, SimSettings.DEFAULT);
     }
 
-    /** The same with that many names. */
-    Deployment(long seed, boolean handlers, boolean staticContacts, int names) {
-        this.cluster = SimCluster.of(names).seed(seed).icmp(seed % 3 != 0).fullStack(SimSettings.DEFAULT);
+    /** The same with that many names, and other settings. */
+    Deployment(long seed, boolean handlers, boolean staticContacts, int names, SimSettings settings) {
+        this.cluster = SimCluster.of(names).seed(seed).icmp(seed % 3 != 0).fullStack(settings);
         this.protocols = cluster.protocols();
         this.checker = new DeploymentChecker(cluster, record, nodes);
         this.costs = new DeploymentCosts(cluster, record);

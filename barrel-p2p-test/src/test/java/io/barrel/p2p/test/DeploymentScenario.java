@@ -58,7 +58,11 @@ final class DeploymentScenario {
     DeploymentScenario(long seed, List<Step> steps) {
         random = new SplittableRandom(~seed);
         deployment = new Deployment(
-                seed, hasHandlers(seed), random.nextInt(4) == 0, Deployment.NAMES + DeploymentIncidents.NEW_PODS);
+                seed,
+                hasHandlers(seed),
+                random.nextInt(4) == 0,
+                Deployment.NAMES + DeploymentIncidents.NEW_PODS,
+                SimSettings.DEFAULT);
         if (hasSmallHeaps(seed)) {
             deployment.limitHeap(DeploymentIncidents.SMALL_HEAP_BYTES);
         }

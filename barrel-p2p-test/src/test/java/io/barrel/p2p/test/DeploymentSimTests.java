@@ -86,7 +86,7 @@ class DeploymentSimTests {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void reminderThatFiresOnAnIsolatedNodeDeletesNoOtherReminders(long seed) {
-        deployment = new Deployment(seed, true, false);
+        deployment = new Deployment(seed, true, false, Deployment.NAMES, SimSettings.DEFAULT.withAvailability());
         List<DeployedNode> nodes = start(0, 3);
         deployment.isolate(List.of(nodes.get(2)));
         deployment.advance(10_000);

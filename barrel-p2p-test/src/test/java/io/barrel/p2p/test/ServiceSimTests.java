@@ -83,7 +83,8 @@ class ServiceSimTests {
                 usual.withRoster(),
                 usual.maps(),
                 usual.prefilledRosters(),
-                usual.idleMillis());
+                usual.idleMillis(),
+                usual.claims());
     }
 
     ServiceSimTests() {

@@ -1,5 +1,7 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -21,6 +23,7 @@ import java.util.Map;
  * @param maps names of the replicated maps
  * @param prefilledRosters whether all rosters contain all nodes from the start, as if they had started together
  * @param idleMillis silence after which a watched link is lost
+ * @param claims parameters of elections, shards and jobs
  */
 public record SimSettings(
         GossipConfig gossip,
@@ -29,23 +32,32 @@ public record SimSettings(
         boolean withRoster,
         List<String> maps,
         boolean prefilledRosters,
-        long idleMillis) {
+        long idleMillis,
+        ClaimConfig claims) {
 
     /** By how many milliseconds the clocks of two nodes may differ before they refuse each other. */
     static final long MAX_CLOCK_DIFFERENCE = 30_000;
 
     /** The defaults of a real node. */
     public static final SimSettings DEFAULT = new SimSettings(
-            GossipConfig.DEFAULT, ReplicaConfig.DEFAULT, RosterConfig.DEFAULT, true, List.of(), false, 1_500);
+            GossipConfig.DEFAULT,
+            ReplicaConfig.DEFAULT,
+            RosterConfig.DEFAULT,
+            true,
+            List.of(),
+            false,
+            1_500,
+            ClaimConfig.DEFAULT);
 
     /** A copy with replicated maps of these names. */
     public SimSettings withMaps(String... names) {
-        return new SimSettings(gossip, replica, roster, withRoster, List.of(names), prefilledRosters, idleMillis);
+        return new SimSettings(
+                gossip, replica, roster, withRoster, List.of(names), prefilledRosters, idleMillis, claims);
     }
 
     /** A copy with broadcasts only, without a roster. */
     public SimSettings withoutRoster() {
-        return new SimSettings(gossip, replica, roster, false, maps, prefilledRosters, idleMillis);
+        return new SimSettings(gossip, replica, roster, false, maps, prefilledRosters, idleMillis, claims);
     }
 
     /**
@@ -53,7 +65,15 @@ public record SimSettings(
      * large cluster.
      */
     public SimSettings withPrefilledRosters() {
-        return new SimSettings(gossip, replica, roster, withRoster, maps, true, idleMillis);
+        return new SimSettings(gossip, replica, roster, withRoster, maps, true, idleMillis, claims);
+    }
+
+    /** A copy with which an isolated node goes on working. */
+    public SimSettings withAvailability() {
+        ClaimConfig available = ClaimConfig.builder()
+                .duringPartition(PartitionPolicy.AVAILABILITY)
+                .build();
+        return new SimSettings(gossip, replica, roster, withRoster, maps, prefilledRosters, idleMillis, available);
     }
 
     NodeSettings of(Peer self, long incarnation, HyParViewConfig membership) {
@@ -72,7 +92,7 @@ public record SimSettings(
                 idleMillis / 4,
                 idleMillis,
                 MAX_CLOCK_DIFFERENCE,
-                List.of(),
+                List.of(claims),
                 null);
     }
 }

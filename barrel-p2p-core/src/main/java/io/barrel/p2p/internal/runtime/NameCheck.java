@@ -32,22 +32,22 @@ public final class NameCheck {
     /**
      * Waits for a moment on the node's clock.
      *
-     * @return whether {@link #obstacle} is now known for all names that the application has registered
+     * @return whether {@link #obstacle} is still unknown for a name that the application has registered
      */
-    public boolean await() throws InterruptedException {
+    public boolean awaitAndIsPending() throws InterruptedException {
         NodeEngine node = running.get().orElse(null);
         if (node == null
                 || !node.canWait()
                 || claims(node).view().scope().application().isEmpty()) {
-            return true;
+            return false;
         }
         // A job or topic enters its group in a later step, which only the second command is sure to follow.
         boolean entered = check(node);
         if (entered && check(node) && !isPending()) {
-            return true;
+            return false;
         }
         succeeds(new CompletableFuture<>(), POLL);
-        return false;
+        return true;
     }
 
     private boolean check(NodeEngine node) throws InterruptedException {

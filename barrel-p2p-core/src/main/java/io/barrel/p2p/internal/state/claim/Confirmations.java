@@ -41,7 +41,7 @@ public final class Confirmations {
     /** The statuses of holders that have not been read yet, because the roster may learn of their nodes later. */
     private final Map<NodeId, Received> unread = new TreeMap<>();
 
-    /** Since when each member is suspected or dead, until the holder has found that none of them waits for the lease. */
+    /** Since when each member is suspected or dead, until the holder has found that none of them waits. */
     private final Map<NodeId, Long> lostSince = new HashMap<>();
 
     private boolean confirmed;

@@ -39,9 +39,9 @@ import org.springframework.util.function.SingletonSupplier;
  * crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns empty. While
  * the node is stopping, is stopped or has left its cluster, calls return empty at once.
  *
- * <p>With {@code barrel.p2p.jdbc.enabled}, locks are {@link io.barrel.p2p.leader.Guarantee#EXCLUSIVE} by default: a lock
- * also needs a lease, so there is never a second holder before {@code lockAtMostFor} has elapsed, and none while the
- * database is down. Without a lease, each side of a network partition may have a holder. Thread-safe.
+ * <p>With {@code barrel.p2p.jdbc.enabled}, locks are {@link io.barrel.p2p.leader.Guarantee#EXCLUSIVE} by default: a
+ * lock also needs a lease, so there is never a second holder before {@code lockAtMostFor} has elapsed, and none while
+ * the database is down. Without a lease, each side of a network partition may have a holder. Thread-safe.
  */
 public final class P2pLockProvider implements ExtensibleLockProvider, AutoCloseable {
 

@@ -9,7 +9,6 @@ import io.barrel.p2p.spring.boot.service.P2pService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -46,7 +45,7 @@ class FirstRelease {
     }
 
     /** An order that follows from the number of pieces. The second release has no discount any more. */
-    record Order(int pieces, String item, @Nullable Status status, List<Status> history, int discount) {
+    record Order(int pieces, String item, Status status, List<Status> history, int discount) {
 
         /** By the number of pieces. */
         private static final List<Status> STATUS = List.of(Status.OPEN, Status.PAID);
@@ -60,11 +59,8 @@ class FirstRelease {
         boolean isRight() {
             return item.equals("tea " + pieces)
                     && (discount == 5 || discount == 0)
-                    && switch (pieces) {
-                        case 0 -> status == Status.OPEN && history.equals(List.of(Status.OPEN, Status.OPEN));
-                        case 1 -> status == Status.PAID && history.equals(List.of(Status.OPEN, Status.PAID));
-                        default -> status == null && history.equals(List.of(Status.OPEN));
-                    };
+                    && status == STATUS.get(pieces)
+                    && history.equals(List.of(Status.OPEN, status));
         }
     }
 

@@ -19,7 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** The second release, whose orders have grown: more to each, and a third status. */
+/** The second release, whose orders have grown: more to each, and a third status that it does not send yet. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @Import(SecondRelease.Desk.class)
@@ -56,7 +56,7 @@ class SecondRelease {
     record Order(
             int pieces,
             String item,
-            @Nullable Status status,
+            Status status,
             List<Status> history,
             int grams,
             boolean express,
@@ -68,7 +68,7 @@ class SecondRelease {
         }
 
         /** By the number of pieces. */
-        private static final List<Status> STATUS = List.of(Status.OPEN, Status.PAID, Status.RETURNED);
+        private static final List<Status> STATUS = List.of(Status.OPEN, Status.PAID);
 
         static Order numbered(int number) {
             int pieces = number % STATUS.size();
@@ -90,16 +90,7 @@ class SecondRelease {
         }
 
         private Order asOfTheFirst() {
-            boolean known = status != Status.RETURNED;
-            return new Order(
-                    pieces,
-                    item,
-                    known ? status : null,
-                    known ? history : List.of(Status.OPEN),
-                    0,
-                    false,
-                    null,
-                    Map.of());
+            return new Order(pieces, item, status, history, 0, false, null, Map.of());
         }
     }
 

@@ -162,7 +162,7 @@ public final class ReadinessGate implements DisposableBean {
     /** The conflict that keeps the application unready, if there is one. */
     private Optional<String> awaitNames() {
         try {
-            while (!node.nameCheck().await()) {
+            while (node.nameCheck().awaitAndIsPending()) {
                 abandonIfClosed(ownerContext);
             }
         } catch (InterruptedException e) {
