@@ -53,6 +53,7 @@ public final class ScopeLease {
     private State state = State.FOLLOWING;
     private @Nullable LeaseRequest lease;
     private boolean calling;
+    private long calledAt;
     private boolean contested;
 
     /** Whether this node has waited for the lease or given it up, so that another side may be about to take it. */
@@ -134,11 +135,17 @@ public final class ScopeLease {
         if (side.isConfirmed() && (side.isOutdated() || (state == State.CONFIRMING && contested))) {
             reconcile(now);
         }
-        if (leaving && (state == State.FOLLOWING ? !calling || failure != null : now >= validUntil)) {
+        if (leaving && hasNothingToRelease(now)) {
             rivals.withdraw().thenRun(() -> released.complete(null));
         } else if (!calling) {
             step(now);
         }
+    }
+
+    /** A stop does not wait for a database that fails or is silent. */
+    private boolean hasNothingToRelease(long now) {
+        return (calling && now - calledAt >= POLL_MILLIS)
+                || (state == State.FOLLOWING ? !calling || failure != null : now >= validUntil);
     }
 
     private void step(long now) {
@@ -331,6 +338,7 @@ public final class ScopeLease {
     private <T extends @Nullable Object> void call(
             CompletableFuture<T> call, Consumer<T> onAnswer, Runnable onFailure) {
         calling = true;
+        calledAt = node.now();
         then(
                 call,
                 answer -> {
@@ -379,8 +387,9 @@ public final class ScopeLease {
         if (cause == null && !side.isConfirmed()) {
             return ProblemCode.LEASE_UNAVAILABLE.warning(
                     NAME,
-                    idle + "a node that it cannot reach holds the lease of its scope, and does that work.",
-                    "Check that UDP passes between the nodes. To let every side of a network partition work, set"
+                    idle + "a node that it cannot reach holds the lease of its scope.",
+                    "Check that UDP passes between the nodes. If there is no network between them, set"
+                            + " barrel.p2p.jdbc.lease.always=true. To let every side of a network partition work, set"
                             + " barrel.p2p.claim.during-partition=availability.");
         }
         Problem failing = ProblemCode.LEASE_UNAVAILABLE.error(

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -33,6 +34,9 @@ public final class Database {
     private static final long EVICTION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final SessionDefaults sessionDefaults = new SessionDefaults();
+
+    /** The connection that the store keeps; null while the node has no store. */
+    final AtomicReference<@Nullable KeptConnection> storeConnection = new AtomicReference<>();
 
     private long evictedAt = System.nanoTime() - EVICTION_NANOS;
     private final ClusterAdmission admission = new ClusterAdmission();

@@ -6,6 +6,7 @@ import io.barrel.p2p.leader.LeaseArbiter;
 import io.barrel.p2p.leader.LeaseRequest;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,9 +20,9 @@ import org.springframework.dao.DataAccessException;
  * Grants leases in the table {@code p2p_lease}, on the calling thread. Any thread may call it, usually one of
  * {@code -leases}. The leases are in a concurrent map, and {@link KeptConnection} guards the connection.
  *
- * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. From
- * the first lock on it is always kept, because callers that wait for locks may hold all others. If a statement is slow
- * on it, those of other leases take a connection from the pool.
+ * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. The
+ * leases that every application takes by default, those of the scope and of locks, use the store's connection instead.
+ * If a statement is slow on either, those of other leases take a connection from the pool.
  */
 public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
@@ -30,13 +31,15 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     private final int timeoutMillis;
     private final KeptConnection kept;
 
-    /** When the lease of each holder on this node expires, by {@link System#nanoTime}. */
-    private final Map<String, Long> held = new ConcurrentHashMap<>();
+    /** The leases of elections, jobs and locks on this node, by holder. */
+    private final Map<String, Held> held = new ConcurrentHashMap<>();
 
     private volatile @Nullable String failure;
     private volatile long failedAt;
-    private volatile boolean hasLocked;
     private volatile boolean closed;
+
+    /** When a lease expires, by {@link System#nanoTime}, and whether it uses the store's connection. */
+    private record Held(long expiry, boolean borrows) {}
 
     /**
      * The state of the arbiter on this node.
@@ -59,12 +62,12 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
                 database,
                 timeoutMillis + AutoCommitConnection.CANCEL_MILLIS,
                 Math.min(KeptConnection.PERIOD_MILLIS, 5L * timeoutMillis),
-                () -> !closed && (countHeld() > 0 || hasLocked));
+                () -> !closed && !unexpired().allMatch(Held::borrows));
     }
 
     /** The present state, without a statement. */
     public Status status() {
-        return new Status(countHeld(), failure);
+        return new Status((int) unexpired().count(), failure);
     }
 
     /**
@@ -80,10 +83,10 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
         return Stream.ofNullable(table.pruningProblem);
     }
 
-    private int countHeld() {
+    private Stream<Held> unexpired() {
         long now = System.nanoTime();
-        held.values().removeIf(expiry -> expiry - now <= 0);
-        return held.size();
+        held.values().removeIf(lease -> lease.expiry() - now <= 0);
+        return held.values().stream();
     }
 
     @Override
@@ -91,10 +94,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
         if (database.admission().isRefused()) {
             return CompletableFuture.completedFuture(OptionalLong.empty());
         }
-        if (request.name().startsWith(LeaseTable.LOCK)) {
-            hasLocked = true;
-        }
-        return call(jdbc -> {
+        return call(request, jdbc -> {
             OptionalLong term = table.acquire(jdbc, request, minimumTerm);
             track(request, term.isPresent());
             return term;
@@ -103,7 +103,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
     @Override
     public CompletionStage<Boolean> renew(LeaseRequest request) {
-        return call(jdbc -> {
+        return call(request, jdbc -> {
             boolean renewed = table.renew(jdbc, request);
             track(request, renewed);
             return renewed;
@@ -113,25 +113,34 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     @Override
     public CompletionStage<Void> release(LeaseRequest request) {
         track(request, false);
-        return call(jdbc -> {
+        return call(request, jdbc -> {
                     table.release(jdbc, request);
                     return true;
                 })
                 .thenAccept(released -> {});
     }
 
-    /** The lease of a scope needs no kept connection, because its side goes on while it cannot be renewed. */
+    private @Nullable KeptConnection borrowed(LeaseRequest request) {
+        String name = request.name();
+        return name.startsWith(ScopeLease.NAME) || name.startsWith(LeaseTable.LOCK)
+                ? database.storeConnection.get()
+                : null;
+    }
+
     private void track(LeaseRequest request, boolean isHeld) {
         if (isHeld && !request.name().startsWith(ScopeLease.NAME)) {
-            held.put(request.holder(), System.nanoTime() + request.duration().toNanos());
+            held.put(
+                    request.holder(),
+                    new Held(System.nanoTime() + request.duration().toNanos(), borrowed(request) != null));
         } else {
             held.remove(request.holder());
         }
     }
 
-    private <T> CompletionStage<T> call(AutoCommitConnection.Work<T> work) {
+    private <T> CompletionStage<T> call(LeaseRequest request, AutoCommitConnection.Work<T> work) {
+        KeptConnection connection = Objects.requireNonNullElse(borrowed(request), kept);
         try {
-            T result = kept.call(timeoutMillis / 4, work);
+            T result = connection.call(timeoutMillis / 4, work);
             failure = null;
             return CompletableFuture.completedFuture(result);
         } catch (DataAccessException e) {

@@ -105,6 +105,7 @@ public final class JdbcSharedStore implements SharedStore {
         this.database = database;
         this.connection = new KeptConnection(
                 database, AutoCommitConnection.NETWORK_TIMEOUT_MILLIS, KeptConnection.PERIOD_MILLIS, () -> open);
+        database.storeConnection.set(connection);
     }
 
     @Override
@@ -284,6 +285,7 @@ public final class JdbcSharedStore implements SharedStore {
     @Override
     public void close() {
         open = false;
+        database.storeConnection.compareAndSet(connection, null);
         connection.close();
     }
 }

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /** Leases in p2p_lease, on a pool with auto-commit off. */
@@ -51,6 +53,7 @@ abstract class JdbcLeaseArbiterContract {
         pool.setAutoCommit(false);
         pool.setMaximumPoolSize(POOL_SIZE);
         new Schema(database).create("p2p_lease");
+        new Schema(database).create("p2p_entry");
     }
 
     @AfterEach
@@ -217,15 +220,25 @@ abstract class JdbcLeaseArbiterContract {
         assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
     }
 
-    @Test
-    void keepsItsConnectionBetweenLocks() {
+    @ParameterizedTest
+    @ValueSource(strings = {"scope", "lock:invoice-1"})
+    void defaultLeasesNeedNoConnectionBesideThatOfTheStore(String name) throws SQLException {
         JdbcLeaseArbiter arbiter = arbiter(database, LONG);
-        LeaseRequest lock = new LeaseRequest("lock:invoice-1", ORDERS, "a", LONG);
+        LeaseRequest lease = new LeaseRequest(name, ORDERS, "a", LONG);
+        JdbcSharedStore store = new JdbcSharedStore(database);
+        List<Connection> taken = new ArrayList<>();
+        try {
+            store.head("any");
+            assertThat(done(arbiter.acquire(lease, 1))).isPresent();
+            while (taken.size() < POOL_SIZE - 1) {
+                taken.add(pool.getConnection());
+            }
 
-        done(arbiter.acquire(lock, 1));
-        done(arbiter.release(lock));
-
-        assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
+            assertThat(done(arbiter.renew(lease))).isTrue();
+        } finally {
+            taken.forEach(JdbcUtils::closeConnection);
+            store.close();
+        }
     }
 
     @Test
