@@ -356,4 +356,23 @@ class ScopeLeaseTests {
         assertThat(work.workers("reminder", nodes.now() - 10_000)).containsExactly(shop);
         assertThat(work.duplicates(0)).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutTheDatabaseATopicOutlastsItsFirstScopeOnlyIfThatHasLeft(boolean leaves) {
+        nodes.scope = Scope.of("billing", "billing");
+        TestNode billing = nodes.start(1).get(0);
+        nodes.scope = Scope.of("shop", "shop");
+        TestNode shop = nodes.start(1).get(0);
+        if (!leaves) {
+            nodes.cluster.partition(billing);
+            nodes.advance(30);
+        }
+        nodes.cutDatabase(node -> true);
+        if (leaves) {
+            nodes.cluster.remove(billing);
+        }
+        nodes.advance(30);
+        assertThat(work.workers("reminder", nodes.now() - 10_000)).containsExactly(leaves ? shop : billing);
+    }
 }

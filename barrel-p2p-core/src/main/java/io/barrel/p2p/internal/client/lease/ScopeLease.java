@@ -311,7 +311,10 @@ public final class ScopeLease {
                             gate.topics.onFree(other, node.now());
                         }
                     },
-                    unanswered -> log.atDebug().setCause(unanswered).log("Cannot read the lease of {}", other));
+                    unanswered -> {
+                        log.atDebug().setCause(unanswered).log("Cannot read the lease of {}", other);
+                        gate.topics.onUnknown(other, node.now());
+                    });
         }
     }
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.claim;
 import io.barrel.p2p.scope.Scope;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,9 @@ public final class SharedTopics {
     /** Until when the lease of a scope counts as free. */
     private final Map<Scope, Long> freeUntil = new HashMap<>();
 
+    /** The preceding scopes with a listener that has neither left nor been heard of since it was lost. */
+    private final Set<Scope> lost = new HashSet<>();
+
     SharedTopics(Scope local, Confirmations confirmations) {
         this.local = local;
         this.confirmations = confirmations;
@@ -37,9 +41,13 @@ public final class SharedTopics {
         freeUntil.values().removeIf(until -> until <= now);
         Set<Scope> scopes = preceding.computeIfAbsent(topic, key -> new TreeSet<>(BY_NAME));
         scopes.removeIf(scope -> isHeard(scope) || freeUntil.containsKey(scope));
+        lost.removeIf(scope -> isHeard(scope) || freeUntil.containsKey(scope));
         listeners.stream()
                 .filter(scope -> !scope.shares(local) && BY_NAME.compare(scope, local) < 0)
                 .forEach(scopes::add);
+        listeners.stream()
+                .filter(scope -> scopes.contains(scope) && !isHeard(scope))
+                .forEach(lost::add);
         if (scopes.isEmpty()) {
             preceding.remove(topic);
         }
@@ -75,6 +83,13 @@ public final class SharedTopics {
     /** Whether no node held the lease of that scope a moment ago. */
     public boolean isFree(Scope scope) {
         return freeUntil.containsKey(scope);
+    }
+
+    /** The lease of that scope cannot be read. It counts as free if all listeners of the scope have left. */
+    public void onUnknown(Scope scope, long now) {
+        if (!lost.contains(scope)) {
+            onFree(scope, now);
+        }
     }
 
     /** No node holds the lease of that scope. */
