@@ -10,9 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of skipped ones. Any thread may call it.
@@ -22,7 +24,7 @@ final class ElectionWait {
 
     private static final Logger logger = LoggerFactory.getLogger(ElectionWait.class);
 
-    /** How long a call waits by default beyond {@code claim.arrival-timeout}. A failover takes about six seconds. */
+    /** How long a call waits by default beyond the usual wait. A failover takes about six seconds. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     /** While nobody leads, a method gets one warning in this time for the same kind of cause. */
@@ -36,20 +38,21 @@ final class ElectionWait {
 
     private record Warning(LeaderOnlyMethod method, Cause cause) {}
 
-    private final Duration defaultWait;
+    private final Supplier<Duration> defaultWait;
     private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
     private final Map<Warning, Long> warnedAt = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    ElectionWait(Duration arrivalTimeout) {
-        this.defaultWait = arrivalTimeout.plus(MARGIN);
+    /** {@code usualWait} is for how long a node can have to wait for its peers, or for the lease of its scope. */
+    ElectionWait(Supplier<Duration> usualWait) {
+        this.defaultWait = SingletonSupplier.of(() -> usualWait.get().plus(MARGIN));
     }
 
     /** Returns true when a node leads, or false if the call is to be skipped because none does. */
     @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     boolean await(LeaderOnlyMethod method, Candidacy candidacy) {
         Duration given = method.maxWait();
-        Duration bound = given == null ? defaultWait : given;
+        Duration bound = given == null ? defaultWait.get() : given;
         CompletableFuture<Void> decided = candidacy.decided(bound).toCompletableFuture();
         waiting.add(decided);
         try {

@@ -70,9 +70,10 @@ public @interface LeaderOnly {
      * leader is elected. A call before the node has started, as from {@code @PostConstruct}, is skipped with a warning
      * too.
      *
-     * <p>By default it is {@code barrel.p2p.claim.arrival-timeout} plus 10 s, and a method that {@code @Scheduled}
-     * calls more often than that does not wait: its next tick is due soon anyway. {@code ${…}} and {@code #{…}} are
-     * resolved at start-up.
+     * <p>By default it is {@code barrel.p2p.claim.arrival-timeout} plus 10 s, or with the database
+     * {@code barrel.p2p.lease.duration} plus 10 s if that is longer. A method that {@code @Scheduled} calls more often
+     * than that does not wait: its next tick is due soon anyway. {@code ${…}} and {@code #{…}} are resolved at
+     * start-up.
      */
     String maxWait() default "";
 }

@@ -1,8 +1,14 @@
 package io.barrel.p2p.spring.boot.leader;
 
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.function.BinaryOperator;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,10 +27,19 @@ public final class P2pLeaderOnlyAutoConfiguration {
     LeaderOnlyExecutor p2pLeaderWork(
             ObjectProvider<LeaderElection> leaders,
             ObjectProvider<Candidacy> candidacies,
-            ObjectProvider<ClaimProperties> claims) {
+            ObjectProvider<ClaimProperties> claims,
+            ObjectProvider<BarrelP2pConfig> config) {
         ClaimProperties properties = claims.getIfAvailable(() -> ClaimProperties.DEFAULT);
         return new LeaderOnlyExecutor(
-                leaders::getObject, candidacies::stream, new ElectionWait(properties.arrivalTimeout()));
+                leaders::getObject, candidacies::stream, new ElectionWait(() -> usualWait(properties, config)));
+    }
+
+    private static Duration usualWait(ClaimProperties claims, ObjectProvider<BarrelP2pConfig> config) {
+        return config.stream()
+                .flatMap(node -> PartConfigs.find(node.parts(), LeaseConfig.class).stream())
+                .filter(LeaseConfig::withDatabase)
+                .map(LeaseConfig::duration)
+                .reduce(claims.arrivalTimeout(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     /** Needed in each context, because it processes only beans of its own context. */

@@ -3,11 +3,15 @@ package io.barrel.p2p.spring.boot.leader;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.leader.LeaseArbiter;
+import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
@@ -104,6 +108,22 @@ class LeaderOnlyWaitTests {
         assertThat(ran).containsExactly("daily on 0");
         assertThat(cluster.now()).isBetween(Duration.ofSeconds(20), BOUND);
         assertThat(warnings(output)).isEmpty();
+    }
+
+    @Test
+    void callWaitsForALongLeaseOfTheScope() {
+        LeaseConfig lease = LeaseConfig.builder()
+                .arbiter(mock(LeaseArbiter.class))
+                .withDatabase(true)
+                .duration(Duration.ofMinutes(1))
+                .build();
+        withTooFewCandidates()
+                .withBean(
+                        BarrelP2pConfig.class,
+                        () -> BarrelP2pConfig.builder().with(lease).build())
+                .run(context -> context.getBean(Chores.class).daily());
+
+        assertThat(cluster.now()).isBetween(Duration.ofSeconds(70), Duration.ofSeconds(75));
     }
 
     @Test
