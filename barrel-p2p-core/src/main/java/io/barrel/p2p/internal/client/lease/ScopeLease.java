@@ -282,13 +282,8 @@ public final class ScopeLease {
         CompletableFuture<Void> stored =
                 contested && state == State.REVOKING ? reconciled() : CompletableFuture.completedFuture(null);
         hasRivals = true;
-        // The first attempt can meet a connection that has been closed, as by H2 when the JVM shuts down.
-        ArbiterCalls arbiter = leases.arbiter();
         call(
-                stored.handle((done, unstored) -> request)
-                        .thenCompose(arbiter::release)
-                        .thenCompose(answered ->
-                                answered ? CompletableFuture.completedFuture(true) : arbiter.release(request)),
+                stored.handle((done, unstored) -> request).thenCompose(leases.arbiter()::release),
                 answered -> onReleased(node.now() + POLL_MILLIS),
                 () -> {});
     }

@@ -370,7 +370,7 @@ class ReleasedTablesIT {
 
                 long term = leadership.fence().term();
                 assertThat(term).isGreaterThan(lastTerm);
-                assertThat(jdbc.queryForList("select term from p2p_lease", Long.class))
+                assertThat(jdbc.queryForList("select term from p2p_lease where lease_name <> 'scope'", Long.class))
                         .containsExactly(term);
                 assertThat(jdbc.queryForList("select term from p2p_fence", Long.class))
                         .containsExactly(term);

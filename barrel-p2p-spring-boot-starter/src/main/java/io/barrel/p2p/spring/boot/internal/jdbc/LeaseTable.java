@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.client.lease.ScopeLease;
 import io.barrel.p2p.leader.LeaseRequest;
 import io.barrel.p2p.scope.Scope;
 import java.util.List;
@@ -52,7 +53,7 @@ final class LeaseTable {
     /** As {@link LeaseArbiter#acquire}: one statement if the lease is held, otherwise three. */
     OptionalLong acquire(JdbcTemplate jdbc, LeaseRequest request, long minimumTerm) {
         List<Row> rows = rows(jdbc, request);
-        if (rows.stream().anyMatch(Row::held)) {
+        if (rows.stream().anyMatch(row -> row.held() && !releaseIfLeftBehind(jdbc, row, request))) {
             return OptionalLong.empty();
         }
         long term = rows.stream().mapToLong(row -> row.term() + 1).reduce(minimumTerm, Math::max);
@@ -71,6 +72,20 @@ final class LeaseTable {
             return OptionalLong.empty();
         }
         return OptionalLong.of(term);
+    }
+
+    /**
+     * H2 closes its file when the JVM begins to shut down, so a node cannot release the lease of its scope there. Its
+     * next start does, and finds it by the node's name, with which each holder begins.
+     */
+    private boolean releaseIfLeftBehind(JdbcTemplate jdbc, Row row, LeaseRequest request) {
+        boolean isLeftBehind = database.dialect() == Dialect.H2
+                && request.name().equals(ScopeLease.NAME)
+                && row.holder().startsWith(request.holder().split("/", -1)[0] + "/");
+        if (isLeftBehind) {
+            release(jdbc, new LeaseRequest(request.name(), row.scope(), row.holder(), request.duration()));
+        }
+        return isLeftBehind;
     }
 
     private void pruneLocks(JdbcTemplate jdbc) {

@@ -220,6 +220,17 @@ abstract class JdbcLeaseArbiterContract {
         assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
     }
 
+    @Test
+    void onlyOnH2ARestartedNodeTakesOverItsLeaseOfTheScope() {
+        done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@host/first/1", LONG), 1));
+
+        assertThat(done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@ho/first/1", LONG), 1)))
+                .isEmpty();
+        assertThat(done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@host/second/1", LONG), 1))
+                        .isPresent())
+                .isEqualTo(database.dialect() == Dialect.H2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"scope", "lock:invoice-1"})
     void defaultLeasesNeedNoConnectionBesideThatOfTheStore(String name) throws SQLException {
@@ -228,7 +239,7 @@ abstract class JdbcLeaseArbiterContract {
         JdbcSharedStore store = new JdbcSharedStore(database);
         List<Connection> taken = new ArrayList<>();
         try {
-            store.head("any");
+            store.head("barrel_p2p:maps");
             assertThat(done(arbiter.acquire(lease, 1))).isPresent();
             while (taken.size() < POOL_SIZE - 1) {
                 taken.add(pool.getConnection());
