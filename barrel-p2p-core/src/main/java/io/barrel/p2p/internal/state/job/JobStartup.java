@@ -17,7 +17,7 @@ import java.util.function.Function;
 public final class JobStartup {
 
     /** How long a synchronized node holds its runs back at most, because a start may never end, or wait for a run. */
-    private static final long MAX_HOLD_MILLIS = 10_000;
+    private static final long MAX_HOLD_MILLIS = 2_000;
 
     private record Waiting(Operate command, long since) {}
 

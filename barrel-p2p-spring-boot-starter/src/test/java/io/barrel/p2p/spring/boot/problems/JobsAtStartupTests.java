@@ -73,7 +73,7 @@ class JobsAtStartupTests {
     void pauseComesBeforeTheFirstRun(Hook hook, boolean withDatabase, boolean withPeer) {
         Instance peer = cluster.add("peer");
         Instance a = add(hook, context -> {
-            cluster.advance(Duration.ofSeconds(5));
+            cluster.advance(Duration.ofMillis(1_500));
             cluster.join(jobs(context).pause("poll"));
         });
         if (withDatabase) {
@@ -105,7 +105,7 @@ class JobsAtStartupTests {
                             .call(OperationType.READ, "schedules", "report", Map.of(), false))
                     .isNotNull();
             cluster.join(jobs(context).runNow("report"));
-            cluster.advance(Duration.ofSeconds(5));
+            cluster.advance(Duration.ofMillis(1_500));
             assertThat(context.getBean(Work.class).reports).hasValue(1);
         });
 
@@ -118,7 +118,7 @@ class JobsAtStartupTests {
     @Test
     void runnerThatDoesNotEndHoldsTheJobsBackOnlyBriefly() {
         add(Hook.RUNNER, context -> {
-                    cluster.advance(Duration.ofSeconds(11));
+                    cluster.advance(Duration.ofSeconds(3));
                     assertThat(context.getBean(Work.class).polls).hasValue(1);
                 })
                 .start();

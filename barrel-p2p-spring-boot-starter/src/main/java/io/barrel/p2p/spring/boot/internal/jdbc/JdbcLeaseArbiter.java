@@ -21,8 +21,8 @@ import org.springframework.dao.DataAccessException;
  * {@code -leases}. The leases are in a concurrent map, and {@link KeptConnection} guards the connection.
  *
  * <p>While this node holds a lease, one connection is kept, so that an exhausted pool does not prevent renewals. The
- * leases that every application takes by default, those of the scope and of locks, use the store's connection instead.
- * If a statement is slow on either, those of other leases take a connection from the pool.
+ * leases that every application takes by default, those of the scope and of locks, can use the store's connection
+ * instead. If a statement is slow on either, those of other leases take a connection from the pool.
  */
 public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
@@ -30,6 +30,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     private final LeaseTable table;
     private final int timeoutMillis;
     private final KeptConnection kept;
+    private final LockConnections locks;
 
     /** The leases of elections, jobs and locks on this node, by holder. */
     private final Map<String, Held> held = new ConcurrentHashMap<>();
@@ -63,6 +64,7 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
                 timeoutMillis + AutoCommitConnection.CANCEL_MILLIS,
                 Math.min(KeptConnection.PERIOD_MILLIS, 5L * timeoutMillis),
                 () -> !closed && !unexpired().allMatch(Held::borrows));
+        this.locks = new LockConnections(database, timeoutMillis + AutoCommitConnection.CANCEL_MILLIS);
     }
 
     /** The present state, without a statement. */
@@ -138,9 +140,11 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     }
 
     private <T> CompletionStage<T> call(LeaseRequest request, AutoCommitConnection.Work<T> work) {
-        KeptConnection connection = Objects.requireNonNullElse(borrowed(request), kept);
+        KeptConnection ofStore = borrowed(request);
         try {
-            T result = connection.call(timeoutMillis / 4, work);
+            T result = (ofStore != null && request.name().startsWith(LeaseTable.LOCK))
+                    ? locks.call(ofStore, timeoutMillis / 4, work)
+                    : Objects.requireNonNullElse(ofStore, kept).call(timeoutMillis / 4, work);
             failure = null;
             return CompletableFuture.completedFuture(result);
         } catch (DataAccessException e) {

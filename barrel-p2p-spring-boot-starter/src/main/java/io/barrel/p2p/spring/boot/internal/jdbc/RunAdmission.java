@@ -23,12 +23,18 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class RunAdmission implements AutoCloseable {
 
+    static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
+
     /** The known pools, and the getters of their sizes. */
     public static final Map<String, String> POOLS = Map.of(
-            "com.zaxxer.hikari.HikariDataSource", "getMaximumPoolSize",
-            "org.apache.commons.dbcp2.BasicDataSource", "getMaxTotal",
-            "org.apache.tomcat.jdbc.pool.DataSource", "getMaxActive",
-            "oracle.ucp.jdbc.PoolDataSource", "getMaxPoolSize");
+            HIKARI,
+            "getMaximumPoolSize",
+            "org.apache.commons.dbcp2.BasicDataSource",
+            "getMaxTotal",
+            "org.apache.tomcat.jdbc.pool.DataSource",
+            "getMaxActive",
+            "oracle.ucp.jdbc.PoolDataSource",
+            "getMaxPoolSize");
 
     /** The data sources of Spring and of the drivers that open a new connection for each caller. */
     public static final Set<String> UNPOOLED = Set.of(
@@ -110,17 +116,32 @@ public final class RunAdmission implements AutoCloseable {
     /** The size of the pool behind a data source; 0 if it is unknown. */
     static int poolSize(DataSource dataSource) {
         for (Map.Entry<String, String> known : POOLS.entrySet()) {
+            Object pool = pool(dataSource, known.getKey());
             try {
-                Class<?> type = ClassUtils.forName(known.getKey(), null);
-                Object pool = type.isInstance(dataSource) ? dataSource : dataSource.unwrap(type);
-                if (pool != null && type.getMethod(known.getValue()).invoke(pool) instanceof Integer size && size > 0) {
+                if (pool != null
+                        && ClassUtils.forName(known.getKey(), null)
+                                        .getMethod(known.getValue())
+                                        .invoke(pool)
+                                instanceof Integer size
+                        && size > 0) {
                     return size;
                 }
-            } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-                log.atTrace().setCause(e).log("The pool is no {}", known.getKey());
+            } catch (ReflectiveOperationException | RuntimeException e) {
+                log.atTrace().setCause(e).log("The size of the {} is unknown", known.getKey());
             }
         }
         return 0;
+    }
+
+    /** The pool of that type behind a data source; null if there is none. */
+    static @Nullable Object pool(DataSource dataSource, String typeName) {
+        try {
+            Class<?> type = ClassUtils.forName(typeName, null);
+            return type.isInstance(dataSource) ? dataSource : dataSource.unwrap(type);
+        } catch (ClassNotFoundException | SQLException | RuntimeException e) {
+            log.atTrace().setCause(e).log("The pool is no {}", typeName);
+            return null;
+        }
     }
 
     /** Looks behind Spring's proxies itself, because MySQL's data source does not implement {@code isWrapperFor}. */

@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verifyNoInteractions;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.leader.LeaseRequest;
@@ -218,6 +220,18 @@ abstract class JdbcLeaseArbiterContract {
         application.forEach(JdbcUtils::closeConnection);
 
         assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+    }
+
+    @Test
+    void lockLeavesTheConnectionOfTheStoreAloneWhileThePoolHasAnIdleOne() {
+        KeptConnection ofStore = mock(KeptConnection.class);
+        database.autoCommit(jdbc -> jdbc.update("delete from p2p_lease"));
+
+        int rows =
+                new LockConnections(database, 5_000).call(ofStore, 1_000, jdbc -> jdbc.update("delete from p2p_lease"));
+
+        assertThat(rows).isZero();
+        verifyNoInteractions(ofStore);
     }
 
     @Test
