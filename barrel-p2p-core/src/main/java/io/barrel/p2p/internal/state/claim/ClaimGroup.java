@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.state.claim.Claim.HandOver;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
 import io.barrel.p2p.internal.state.scope.SharedName;
+import io.barrel.p2p.scope.NameConflict.Kind;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class ClaimGroup {
 
     private final Map<NodeId, Claim> present = new TreeMap<>();
     private final Map<Integer, NodeId> successors = new HashMap<>();
+    private final RivalAbsence absence = new RivalAbsence();
     private final SeatVacancies vacancies = new SeatVacancies();
     private @Nullable Fence[] holders = new Fence[0];
     private @Nullable Fence[] claimants = new Fence[0];
@@ -157,7 +159,7 @@ final class ClaimGroup {
                 holders,
                 participants,
                 Candidates.of(this),
-                sharing(isLive, scopes, rivalry(counting)),
+                sharing(isLive, scopes, rivalry(counting, now)),
                 vacancies.update(holders, now),
                 Candidates.haveAllHandedOver(this));
     }
@@ -184,7 +186,7 @@ final class ClaimGroup {
         return holder != null && holder.term() > term;
     }
 
-    private Rivalry rivalry(Set<NodeId> counting) {
+    private Rivalry rivalry(Set<NodeId> counting, long now) {
         if (contestable == null) {
             return Rivalry.NONE;
         }
@@ -192,7 +194,14 @@ final class ClaimGroup {
                 .map(ClaimEntry::party)
                 .filter(party -> counting.contains(party.node()))
                 .toList();
-        return Rivalry.of(contestable, self, nodeScope, !mayYield, parties);
+        Rivalry rivalry = Rivalry.of(contestable, self, nodeScope, !mayYield, parties);
+        // The name of a lock outlasts its use anyway.
+        return contestable.kind() == Kind.LOCK ? rivalry : absence.update(rivalry, now);
+    }
+
+    /** As {@link RivalAbsence#endsAt}. */
+    long yieldsUntil() {
+        return absence.endsAt();
     }
 
     /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */

@@ -473,6 +473,7 @@ public final class ClaimReplica extends OwnedState {
                 long linkedSince = startupGate.linkedSince();
                 long quietAt = isOfTask(name) && linkedSince <= now() ? quietAt() : Long.MIN_VALUE;
                 participation.review(group, mayClaim(name, participation), linkedSince, readUntil, quietAt, now());
+                participation.wakeAt(group.yieldsUntil());
                 publishClaim(name, participation, group);
             }
             if (group.isEmpty() && participations.get(name) == null) {

@@ -122,7 +122,7 @@ final class Participation {
         return due;
     }
 
-    private void wakeAt(long time) {
+    void wakeAt(long time) {
         due = Math.min(due, time);
     }
 

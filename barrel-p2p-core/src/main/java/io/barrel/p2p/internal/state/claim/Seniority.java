@@ -21,6 +21,9 @@ public final class Seniority {
     /** The seniority of a node that does not know the cluster yet. */
     static final long UNKNOWN = Long.MAX_VALUE;
 
+    /** The seniority of a node that waits for an earlier application to return. */
+    static final long LAST = UNKNOWN - 1;
+
     /** In place of the seniority of a node that cannot be in a conflict. */
     static final long ABSENT = 0;
 
@@ -92,7 +95,7 @@ public final class Seniority {
             guarded.put(name, rivalry);
         }
         long seniority = knowsCluster ? rivalry.seniority() : UNKNOWN;
-        if (knowsCluster && seniority == UNKNOWN) {
+        if (knowsCluster && (seniority == UNKNOWN || (seniority == LAST && !rivalry.yields()))) {
             seniority = stamp(group, now);
         }
         return new ScopedParticipant(self, scopes.local(), seniority, rivalry.yields());

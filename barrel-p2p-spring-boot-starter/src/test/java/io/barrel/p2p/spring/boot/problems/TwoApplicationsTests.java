@@ -65,6 +65,9 @@ class TwoApplicationsTests {
                 .contains("NAME_CONFLICT", "orders", "invoices", OWN_SCOPE, "barrel.p2p.problems.acknowledged");
 
         orders.crash();
+        cluster.advance(Duration.ofMinutes(4));
+        assertThat(ran).containsOnly("orders");
+        cluster.advance(Duration.ofMinutes(1));
         cluster.await("billing runs its job", () -> ran.contains("billing"));
         await().until(() -> isReady(billing));
     }
@@ -126,6 +129,28 @@ class TwoApplicationsTests {
 
         assertThat(ran).containsOnly("old", "new");
         assertThat(reasons(billing)).asString().contains("NAME_CONFLICT");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void earlierApplicationKeepsTheTopicThroughARestart(boolean crashes) {
+        Instance orders = withListener("orders", "orders").start(OWN_SCOPE);
+        Instance billing = withListener("billing", "billing").start(OWN_SCOPE);
+        cluster.advance(SETTLED);
+
+        if (crashes) {
+            orders.crash();
+        } else {
+            orders.stop();
+        }
+        cluster.advance(SETTLED);
+        Instance successor = withListener("successor", "orders").start(OWN_SCOPE);
+        cluster.advance(Duration.ofMinutes(6));
+        schedule(successor, 40);
+
+        assertThat(ran).hasSize(40).containsOnly("successor");
+        await().until(() -> isReady(successor));
+        assertThat(isReady(billing)).isFalse();
     }
 
     @Test
