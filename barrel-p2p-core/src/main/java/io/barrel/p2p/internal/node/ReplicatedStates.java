@@ -41,6 +41,7 @@ import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.service.ServiceReplica;
+import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -163,10 +164,12 @@ final class ReplicatedStates {
             List<String> acknowledged = PartConfigs.find(settings.stateConfigs(), ProblemConfig.class)
                     .map(ProblemConfig::acknowledged)
                     .orElse(List.of());
+            LeaseConfig lease = settings.options(LeaseConfig.class, LeaseConfig.DEFAULT);
             ClaimReplica claims = new ClaimReplica(
                     claim,
                     new WorkGate.Settings(
-                            guard(claim, settings),
+                            guard(claim, lease),
+                            lease.lockGuarantee() == Guarantee.EXCLUSIVE,
                             () -> state(ScheduleReplica.NAME, ScheduleReplica.class)
                                     .completedSyncs()),
                     new GroupScopes(
@@ -193,13 +196,11 @@ final class ReplicatedStates {
         }
     }
 
-    private static WorkGate.Guard guard(ClaimConfig claim, NodeSettings settings) {
+    private static WorkGate.Guard guard(ClaimConfig claim, LeaseConfig lease) {
         if (claim.duringPartition() == PartitionPolicy.AVAILABILITY) {
             return WorkGate.Guard.NONE;
         }
-        return settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).withDatabase()
-                ? WorkGate.Guard.LEASE
-                : WorkGate.Guard.ISOLATION;
+        return lease.withDatabase() ? WorkGate.Guard.LEASE : WorkGate.Guard.ISOLATION;
     }
 
     private static boolean runsOtherVersion(RosterReplica roster, NodeId node, @Nullable String version) {

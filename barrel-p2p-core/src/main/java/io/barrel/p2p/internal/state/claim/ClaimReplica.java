@@ -90,7 +90,7 @@ public final class ClaimReplica extends OwnedState {
         MergeDelay merge =
                 new MergeDelay(config.arrivalTimeout().toMillis(), List.of(this::completedSyncs, gate.scheduleSyncs()));
         this.workGate = new WorkGate(
-                gate.guard(), ports.self(), scopes, this::liveness, entry -> liveness.isValid(entry, now()), merge);
+                gate, ports.self(), scopes, this::liveness, entry -> liveness.isValid(entry, now()), merge);
         this.view = new ClaimView(scopes, ports.pauses(), workGate::isBlocked);
         this.seniority = new Seniority(ports.self(), scopes, ports.clock());
     }

@@ -31,12 +31,13 @@ public final class WorkGate {
     /**
      * What the gate needs of its node.
      *
+     * @param leasesLocks whether each lock takes a lease of its own
      * @param scheduleSyncs how many anti-entropy sessions of jobs and reminders have completed
      */
-    public record Settings(Guard guard, LongSupplier scheduleSyncs) {
+    public record Settings(Guard guard, boolean leasesLocks, LongSupplier scheduleSyncs) {
 
         /** A gate that is always open. */
-        public static final Settings OPEN = new Settings(Guard.NONE, () -> 0);
+        public static final Settings OPEN = new Settings(Guard.NONE, false, () -> 0);
     }
 
     /** Tells the client of the lease that it may have something to do. */
@@ -62,6 +63,7 @@ public final class WorkGate {
     public final SharedTopics topics;
 
     private final Guard guard;
+    private final boolean exemptsLocks;
     private final GroupScopes scopes;
     private final Function<NodeId, @Nullable MemberLiveness> roster;
     private final Isolation isolation;
@@ -82,13 +84,14 @@ public final class WorkGate {
     private long leftBehindSince = NEVER;
 
     WorkGate(
-            Guard guard,
+            Settings settings,
             NodeId self,
             GroupScopes scopes,
             Function<NodeId, @Nullable MemberLiveness> roster,
             Predicate<OwnedEntry> isValid,
             MergeDelay merge) {
-        this.guard = guard;
+        this.guard = settings.guard();
+        this.exemptsLocks = guard == Guard.LEASE || settings.leasesLocks();
         this.scopes = scopes;
         this.roster = roster;
         this.merge = merge;
@@ -191,7 +194,7 @@ public final class WorkGate {
 
     /** Work that takes its own lease on all its nodes needs no other guard. With a database, locks do. */
     private boolean guards(String name, Participation participation, ClaimGroup group) {
-        if (guard == Guard.NONE || (guard == Guard.LEASE && LeaderEvents.isOfLock(name))) {
+        if (guard == Guard.NONE || (exemptsLocks && LeaderEvents.isOfLock(name))) {
             return false;
         }
         return !participation.isExclusive() || (guard == Guard.LEASE && group.hasNodeWithoutLease(this::hasNotLeft));

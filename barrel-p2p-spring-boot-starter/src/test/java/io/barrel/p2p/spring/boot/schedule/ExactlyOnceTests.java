@@ -152,6 +152,7 @@ class ExactlyOnceTests {
                 property,
                 "shop.url=" + url,
                 "spring.application.name=shop",
+                "barrel.p2p.claim.during-partition=availability",
                 "barrel.p2p.jdbc.enabled=true",
                 "barrel.p2p.jdbc.store.enabled=false",
                 "barrel.p2p.jdbc.outbox.enabled=false",

@@ -8,6 +8,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.internal.client.lock.LockStatus;
 import io.barrel.p2p.internal.client.lock.Locks;
@@ -221,8 +223,24 @@ class LockFailoverTests {
     }
 
     @Test
-    void holderIsWarnedIfTheOtherSideOfAPartitionHasTakenItsLock(CapturedOutput output) {
+    void isolatedNodeGrantsNoLock() {
         try (LockCluster cluster = new LockCluster(3)) {
+            TestNode alone = cluster.decider(0);
+            cluster.nodes.partition(alone);
+            cluster.advance(ofSeconds(30));
+
+            cluster.assertLocked(alone);
+            cluster.assertFree(cluster.node(1));
+        }
+    }
+
+    @Test
+    void holderIsWarnedIfTheOtherSideOfAPartitionHasTakenItsLock(CapturedOutput output) {
+        ClaimConfig available = ClaimConfig.builder()
+                .duringPartition(PartitionPolicy.AVAILABILITY)
+                .build();
+        try (LockCluster cluster =
+                new LockCluster(LockCluster.builder(3).configure((node, index) -> node.with(available)))) {
             TestNode alone = cluster.decider(0);
             cluster.nodes.partition(alone);
             cluster.advance(ofSeconds(30));
