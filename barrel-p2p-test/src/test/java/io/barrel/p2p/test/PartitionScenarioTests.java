@@ -31,9 +31,15 @@ class PartitionScenarioTests {
     /** A holder gives way, and its successor crashes at once. */
     private static final long MAX_GAP_MILLIS = 35_000;
 
+    /** After the repair, a node takes a member with shards for dead for three more seconds. */
+    private static final long REGRESSION_SEED = 121;
+
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");
-        return one != null ? LongStream.of(one) : LongStream.range(0, Seeds.count(2));
+        return one != null
+                ? LongStream.of(one)
+                : LongStream.concat(LongStream.of(REGRESSION_SEED), LongStream.range(0, Seeds.count(2)))
+                        .distinct();
     }
 
     @ParameterizedTest

@@ -141,7 +141,8 @@ final class ClaimCodec {
                         .setHolder(status.holder())
                         .setConfirmsMillis((int) status.confirmsMillis())
                         .setContested(status.contested())
-                        .setIntact(status.intact()))
+                        .setIntact(status.intact())
+                        .setSideSize(status.sideSize()))
                 .build()
                 .toByteString();
     }
@@ -156,7 +157,8 @@ final class ClaimCodec {
                 from.getHolder(),
                 Math.min(Confirmations.MILLIS, Integer.toUnsignedLong(from.getConfirmsMillis())),
                 from.getContested(),
-                from.getIntact());
+                from.getIntact(),
+                from.getSideSize());
     }
 
     private static ClaimProto.ClaimValue parse(ByteString value) {

@@ -135,7 +135,14 @@ public final class Confirmations {
         confirmsUntil = Math.max(confirmsUntil, now + millis);
         confirmAt = millis >= REPEATS * REPEATS ? now + millis / REPEATS : NEVER;
         return new LeaseStatus(
-                scope, confirmed, working, holder, millis, holder && contested, holder && lostSince.isEmpty());
+                scope,
+                confirmed,
+                working,
+                holder,
+                millis,
+                holder && contested,
+                holder && lostSince.isEmpty(),
+                holder ? side().size() : 0);
     }
 
     /** When {@link #pollStatus} has the next confirmation; {@link Long#MAX_VALUE} if none is due. */
@@ -167,6 +174,12 @@ public final class Confirmations {
     /** Whether a node of this side holds the lease, even if it confirms nobody. */
     boolean hasHolder() {
         return holders.values().stream().anyMatch(each -> isValid.test(each.entry()));
+    }
+
+    /** Whether the holder hears more nodes than this one, which may still take some of them for dead. */
+    boolean missesNodes() {
+        return holders.values().stream()
+                .anyMatch(each -> isValid.test(each.entry()) && each.status().sideSize() > side().size());
     }
 
     /** Whether this node may hold seats. */

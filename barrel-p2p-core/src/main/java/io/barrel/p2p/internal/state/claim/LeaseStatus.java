@@ -11,6 +11,7 @@ import io.barrel.p2p.scope.Scope;
  * @param confirmsMillis for how long a holder confirms the nodes that receive this; 0 revokes its confirmations
  * @param contested whether the holder knows of a node that waits for the lease
  * @param intact whether the holder has lost no member that may be on another side
+ * @param sideSize how many nodes the side of the holder has
  */
 record LeaseStatus(
         Scope scope,
@@ -19,7 +20,8 @@ record LeaseStatus(
         boolean holder,
         long confirmsMillis,
         boolean contested,
-        boolean intact) {
+        boolean intact,
+        int sideSize) {
 
     /** The subject of its entry. */
     static final String SUBJECT = "lease:";

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.claim;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -38,7 +39,12 @@ final class MergeDelay {
         syncsBefore = syncs.stream().mapToLong(LongSupplier::getAsLong).toArray();
     }
 
-    boolean isPending(long now) {
+    /** Also waits for nodes that the other side has, and whose return this node has not learned yet. */
+    boolean isPending(long now, BooleanSupplier missesNodes) {
+        return isPending(now) || (now < deadline && missesNodes.getAsBoolean());
+    }
+
+    private boolean isPending(long now) {
         return now < deadline
                 && (now < stableAt
                         || IntStream.range(0, syncsBefore.length)

@@ -161,7 +161,7 @@ public final class WorkGate {
         started = hasStarted;
         fit = isFit;
         List<Boolean> before = List.of(open, merging, standsAside);
-        merging = merge.isPending(now);
+        merging = merge.isPending(now, confirmations::missesNodes);
         if (guard == Guard.LEASE) {
             confirmations.review(now);
             open = confirmations.isWorking();
