@@ -161,9 +161,8 @@ final class ReplicatedStates {
                     clock.pauses());
             add(new ServiceReplica(settings.replica(), statePorts, outputsOf(ServiceReplica.NAME)));
             Scope scope = settings.options(Scope.class, Scope.NONE);
-            List<String> acknowledged = PartConfigs.find(settings.stateConfigs(), ProblemConfig.class)
-                    .map(ProblemConfig::acknowledged)
-                    .orElse(List.of());
+            List<String> acknowledged = settings.options(ProblemConfig.class, ProblemConfig.acknowledging(List.of()))
+                    .acknowledged();
             LeaseConfig lease = settings.options(LeaseConfig.class, LeaseConfig.DEFAULT);
             ClaimReplica claims = new ClaimReplica(
                     claim,

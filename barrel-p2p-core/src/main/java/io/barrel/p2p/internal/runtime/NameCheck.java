@@ -81,7 +81,7 @@ public final class NameCheck {
                 .map(first -> "The application " + first.application() + " already uses the name " + first.name()
                         + " (" + first.kind().word() + ")" + (yielded.size() > 1 ? ", among other conflicts" : "")
                         + ". " + ScopeConflictReporter.fix(first)
-                        + " If that application has gone for good, restart this one, or wait for five minutes.");
+                        + " If that application has been removed, restart this one, or wait for five minutes.");
     }
 
     private static Seniority seniority(NodeEngine node) {

@@ -54,7 +54,7 @@ final class LeaseRivals {
         return waiting != null;
     }
 
-    /** This node no longer waits. Does not fail. */
+    /** Releases the lease that marks this node as waiting. The future does not fail. */
     CompletableFuture<Boolean> withdraw() {
         LeaseRequest held = waiting;
         waiting = null;

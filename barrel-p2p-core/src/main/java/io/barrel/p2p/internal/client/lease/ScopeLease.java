@@ -34,7 +34,7 @@ public final class ScopeLease {
     /** The time between two reviews, and between two requests of the first node of a side that waits. */
     private static final long TICK_MILLIS = 250;
 
-    /** The time between two looks at the other sides, and the longest between two requests for the lease. */
+    /** The time between two probes of the other sides, and the longest between two requests for the lease. */
     private static final long POLL_MILLIS = 2_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -194,8 +194,8 @@ public final class ScopeLease {
     }
 
     /**
-     * A node that works bears refusals for a while. The holder may be about to release the lease or may have lost its
-     * database, or another node of this side may have been faster.
+     * A node that works tolerates refusals for a while. The holder may be about to release the lease or may have lost
+     * its database, or another node of this side may have been faster.
      */
     private void onRefused(long sentAt) {
         refusedSince = Math.min(refusedSince, sentAt);

@@ -57,7 +57,7 @@ public final class ScopeLeaseClient implements Capability {
         begun.tick();
     }
 
-    /** The node stops. Completes when it holds the lease no longer, so that another node can take it at once. */
+    /** Releases the lease at a graceful stop. Completes when that is done, or the database has not answered. */
     public CompletableFuture<Void> release() {
         leaving = true;
         ScopeLease current = lease;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Confirmations {
 
-    /** How long a confirmation lasts. The other side of a partition needs longer to take over the seats of a node. */
+    /** How long a confirmation lasts, in milliseconds. */
     public static final long MILLIS = 5_000;
 
     /** A lost member that still runs and reaches the database waits for the lease after this time. */

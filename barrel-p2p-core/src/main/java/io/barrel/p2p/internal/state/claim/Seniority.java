@@ -69,8 +69,8 @@ public final class Seniority {
     }
 
     /**
-     * This node has read the claims of its cluster, or waits for them no longer. Its stamps are thus later than those
-     * of the nodes that are there already, even if its clock is behind.
+     * Called when this node has read the claims of its cluster, or its wait for them has ended. Its timestamps are then
+     * later than those of the running nodes, even if its clock is behind.
      *
      * @return the groups to review
      */

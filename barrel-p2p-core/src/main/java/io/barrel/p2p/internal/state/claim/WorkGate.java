@@ -212,7 +212,7 @@ public final class WorkGate {
         return member != null && !member.left();
     }
 
-    /** This node no longer takes part in a group. */
+    /** Removes the state of a group from which this node has withdrawn. */
     void forget(String name) {
         blocked.remove(name);
         topics.forget(name);
