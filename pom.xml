@@ -108,6 +108,7 @@
         <owner.url/>
         <owner.scm/>
 
+        <!-- The libraries run on the oldest Java that Spring Boot supports. The sample and the benchmarks need Java 25. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <maven.javadoc.failOnWarnings>true</maven.javadoc.failOnWarnings>
@@ -117,24 +118,24 @@
         <!-- Only the sample runs: lets `-pl sample-app -am spring-boot:run` pass through the other modules. -->
         <spring-boot.run.skip>true</spring-boot.run.skip>
 
-        <spring-boot.version>4.1.4</spring-boot.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <netty-incubator-quic.version>0.0.75.Final</netty-incubator-quic.version>
         <!-- These three are relocated into the core. The compiler of Protocol Buffers has the version of the runtime. -->
         <bouncycastle.version>1.87</bouncycastle.version>
-        <jackson-core.version>3.1.9</jackson-core.version>
-        <protobuf.version>4.36.2</protobuf.version>
+        <jackson-core.version>3.3.1</jackson-core.version>
+        <protobuf.version>4.37.1</protobuf.version>
         <!-- Newer than the one that Spring Boot manages. -->
         <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
-        <hash4j.version>0.31.0</hash4j.version>
-        <!-- Of Spring Cloud 2025.1.4. -->
-        <spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
-        <shedlock.version>7.10.0</shedlock.version>
-        <db-scheduler.version>16.7.1</db-scheduler.version>
-        <archunit.version>1.5.0</archunit.version>
+        <hash4j.version>0.32.0</hash4j.version>
+        <!-- Of Spring Cloud 2026.0.1. -->
+        <spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
+        <shedlock.version>7.12.0</shedlock.version>
+        <db-scheduler.version>16.12.0</db-scheduler.version>
+        <archunit.version>1.5.1</archunit.version>
         <jazzer.version>0.30.0</jazzer.version>
-        <xchart.version>3.8.8</xchart.version>
+        <xchart.version>4.0.4</xchart.version>
         <jmh.version>1.37</jmh.version>
-        <axe.version>4.10.1</axe.version>
+        <axe.version>4.14.1</axe.version>
         <kubernetes-model.version>8.0.0</kubernetes-model.version>
         <!-- For a JVM that ends before the optimizing compiler pays. Without that compiler, the code cache would have only 48 MB. -->
         <jvm.light>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.pages}</jvm.light>
@@ -144,6 +145,7 @@
         <tests.included/>
         <tests.excluded>long,pre-release,evidence</tests.excluded>
         <tests.forks>2</tests.forks>
+        <java-21.skip>false</java-21.skip>
         <sim.scale>1</sim.scale>
         <!-- Whether property tests draw new seeds. -->
         <property.hunt>false</property.hunt>
@@ -159,11 +161,9 @@
         <!-- Each test class logs to a file here, or to the console if this is empty: see LogFileListener. -->
         <tests.logs>${project.build.directory}/test-logs</tests.logs>
 
-        <!-- 2.42.0 is the last release that runs on JDK 17. -->
-        <error-prone.version>2.42.0</error-prone.version>
-        <!-- Its JSpecify mode is off: it needs a newer compiler than JDK 17 guarantees. -->
-        <nullaway.version>0.14.3</nullaway.version>
-        <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
+        <error-prone.version>2.54.0</error-prone.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <extra-enforcer-rules.version>1.14.0</extra-enforcer-rules.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
     </properties>
 
@@ -399,20 +399,20 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-invoker-plugin</artifactId>
-                    <version>3.9.1</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <groupId>io.github.ascopes</groupId>
                     <artifactId>protobuf-maven-plugin</artifactId>
-                    <version>5.1.11</version>
+                    <version>5.1.14</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-antrun-plugin</artifactId>
@@ -421,18 +421,18 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
-                    <version>3.6.2</version>
+                    <version>3.9.1</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>exec-maven-plugin</artifactId>
-                    <version>3.6.4</version>
+                    <version>3.8.1</version>
                 </plugin>
                 <!-- What a published module consists of besides its jar; each names these three.
                      Without an explicit phase, every build would download the plugin to look it up. -->
                 <plugin>
                     <artifactId>maven-source-plugin</artifactId>
-                    <version>3.4.0</version>
+                    <version>3.5.0</version>
                     <executions>
                         <execution>
                             <phase>package</phase>
@@ -492,7 +492,7 @@
                 <plugin>
                     <groupId>com.github.siom79.japicmp</groupId>
                     <artifactId>japicmp-maven-plugin</artifactId>
-                    <version>0.27.0</version>
+                    <version>1.1.0</version>
                     <executions>
                         <execution>
                             <id>released-api</id>
@@ -575,7 +575,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.6</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <includes>
                             <include>**/*Tests.java</include>
@@ -592,7 +592,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>3.5.6</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <includes>
                             <include>**/*IT.java</include>
@@ -616,7 +616,7 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.3</version>
+                <version>3.8.0</version>
                 <dependencies>
                     <dependency>
                         <groupId>org.codehaus.mojo</groupId>
@@ -633,11 +633,11 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.9.6,)</version>
+                                    <version>[3.10,)</version>
                                     <message>Build with the Maven Wrapper: ./mvnw</message>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                                 <dependencyConvergence/>
                                 <banDuplicatePomDependencyVersions/>
@@ -680,7 +680,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
-                <version>1.9.0</version>
+                <version>1.10.2</version>
                 <configuration>
                     <flattenMode>ossrh</flattenMode>
                     <outputDirectory>${project.build.directory}</outputDirectory>
@@ -711,7 +711,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <java>
                         <!-- Also orders imports and removes the unused ones. -->
@@ -861,7 +861,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Error Prone, NullAway and the compiler's lints, on JDK 17. They see only what is compiled: ./mvnw -Plint clean test-compile -->
+            <!-- Error Prone, NullAway and the compiler's lints. They see only what is compiled: ./mvnw -Plint clean test-compile -->
             <id>lint</id>
             <properties>
                 <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
@@ -920,17 +920,6 @@
             </properties>
         </profile>
         <profile>
-            <!-- Each JDK adds warnings of its own, and the formatter may not know it: the sources are checked on JDK 17. -->
-            <id>newer-jdk</id>
-            <activation>
-                <jdk>[18,)</jdk>
-            </activation>
-            <properties>
-                <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
-                <spotless.check.skip>true</spotless.check.skip>
-            </properties>
-        </profile>
-        <profile>
             <!-- Runs what takes long, and none of the tests of `./mvnw test`: ./mvnw -Plong verify -->
             <id>long</id>
             <properties>
@@ -963,7 +952,7 @@
                     <plugin>
                         <artifactId>maven-surefire-plugin</artifactId>
                         <executions>
-                            <!-- The short tests, on the JDK in JDK21_HOME. -->
+                            <!-- The short tests of the libraries, on the JDK in JDK21_HOME. -->
                             <execution>
                                 <id>java-21</id>
                                 <phase>integration-test</phase>
@@ -971,6 +960,7 @@
                                     <goal>test</goal>
                                 </goals>
                                 <configuration>
+                                    <skip>${java-21.skip}</skip>
                                     <jvm>${env.JDK21_HOME}/bin/java</jvm>
                                     <groups combine.self="override"/>
                                     <excludedGroups>long,pre-release,evidence</excludedGroups>

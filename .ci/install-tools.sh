@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run. Installs what a bare Debian machine lacks, and sets JAVA_HOME (JDK 17), jdk25 (empty if there is none) and MYSQLD.
+# Sourced by .ci/run. Installs what a bare Debian machine lacks, and sets JAVA_HOME (JDK 25), jdk17 and MYSQLD.
 
 # The major version of the JDK in $1; fails unless it has a compiler.
 jdk_major() {
@@ -20,10 +20,15 @@ find_jdk() {
 }
 
 find_jdk17() {
-    local javac
-    javac=$(readlink -f "$(command -v javac || true)" || true)
-    find_jdk 17 "${JAVA_HOME:-}" "${javac%/bin/javac}" /usr/lib/jvm/*17*
+    find_jdk 17 "${JDK17_HOME:-}" /usr/lib/jvm/*17*
 }
+
+javac=$(readlink -f "$(command -v javac || true)" || true)
+if ! JAVA_HOME=$(find_jdk 25 "${JAVA_HOME:-}" "${javac%/bin/javac}" /usr/lib/jvm/*25*); then
+    echo "The build needs JDK 25. Install it, and set JAVA_HOME." >&2
+    exit 2
+fi
+export JAVA_HOME
 
 missing=()
 find_jdk17 >/dev/null || missing+=(openjdk-17-jdk-headless)
@@ -61,8 +66,6 @@ if [ -z "${MYSQLD:-}" ] && ! mysqld --version 2>/dev/null | grep -qv MariaDB; th
     fi
 fi
 
-JAVA_HOME=$(find_jdk17)
-export JAVA_HOME
-jdk25=$(find_jdk 25 "${JDK25_HOME:-}" /usr/lib/jvm/*25*) || true
-echo "== JDK 17: $JAVA_HOME"
-echo "== JDK 25: ${jdk25:-none found (set JDK25_HOME), nothing runs on it}"
+jdk17=$(find_jdk17)
+echo "== JDK 25: $JAVA_HOME"
+echo "== JDK 17: $jdk17"

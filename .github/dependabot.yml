@@ -14,8 +14,6 @@ updates:
         exclude-patterns: [ "org.springframework.boot:*" ]
         update-types: [ minor, patch ]
     ignore:
-      # Later releases do not run on JDK 17.
-      - dependency-name: "com.google.errorprone:*"
       # Gradle gives an application at least the Spring Boot that the starter is built with, so a new line is a decision.
       - dependency-name: "org.springframework.boot:*"
         update-types: [ "version-update:semver-major", "version-update:semver-minor" ]

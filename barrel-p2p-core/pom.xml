@@ -15,8 +15,6 @@
 
     <properties>
         <automatic.module.name>io.barrel.p2p</automatic.module.name>
-        <!-- The java command that runs the unit tests; that of the build if empty. CI gives that of a newer JDK for the short ones. -->
-        <core.jvm/>
         <!-- Many tests wait for sockets and timers. -->
         <tests.forks>3</tests.forks>
         <shaded.package>io.barrel.p2p.internal.shaded</shaded.package>
@@ -148,7 +146,6 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <jvm>${core.jvm}</jvm>
                     <!-- An application need not have them. -->
                     <classpathDependencyExcludes>org.bouncycastle:bcprov-jdk18on,tools.jackson.core:jackson-core</classpathDependencyExcludes>
                     <systemPropertyVariables>

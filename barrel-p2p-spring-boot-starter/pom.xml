@@ -197,8 +197,6 @@
                         <path>
                             <groupId>org.springframework.boot</groupId>
                             <artifactId>spring-boot-autoconfigure-processor</artifactId>
-                            <!-- The version that Spring Boot 4.1.4 manages did not resolve. -->
-                            <version>4.1.3</version>
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
@@ -269,8 +267,6 @@
                 <dependency>
                     <groupId>io.micrometer</groupId>
                     <artifactId>micrometer-observation-test</artifactId>
-                    <!-- The version that Spring Boot 4.1.4 manages did not resolve. -->
-                    <version>1.17.3</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
@@ -312,8 +308,6 @@
                 <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-jersey</artifactId>
-                    <!-- The version that Spring Boot 4.1.4 manages did not resolve. -->
-                    <version>4.1.3</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
@@ -338,8 +332,6 @@
                 <dependency>
                     <groupId>org.springframework.graphql</groupId>
                     <artifactId>spring-graphql</artifactId>
-                    <!-- The version that Spring Boot 4.1.4 manages did not resolve. -->
-                    <version>2.0.7</version>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -14,6 +14,8 @@
     <description>How fast it is: see README.md. The ordinary build only proves that the programs run.</description>
 
     <properties>
+        <maven.compiler.release>25</maven.compiler.release>
+        <java-21.skip>true</java-21.skip>
         <automatic.module.name>io.barrel.p2p.benchmarks</automatic.module.name>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>

@@ -13,6 +13,8 @@
     <name>Barrel P2P Sample Application</name>
 
     <properties>
+        <maven.compiler.release>25</maven.compiler.release>
+        <java-21.skip>true</java-21.skip>
         <spring-boot.run.skip>false</spring-boot.run.skip>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>

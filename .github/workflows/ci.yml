@@ -36,7 +36,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - run: ./mvnw -B test
 
@@ -68,19 +68,19 @@ jobs:
           distribution: temurin
           # The last one is the default.
           java-version: |
+            17
             21
             25
-            17
           cache: maven
       # .ci/run installs MySQL with it.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - if: github.event_name == 'pull_request'
-        run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run
+        run: JDK17_HOME=$JAVA_HOME_17_X64 .ci/run
         timeout-minutes: 60
       - if: github.event_name != 'pull_request'
-        run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run --all
+        run: JDK17_HOME=$JAVA_HOME_17_X64 .ci/run --all
         timeout-minutes: 120
       - if: env.PRE_RELEASE == 'true'
         uses: gradle/actions/setup-gradle@v5

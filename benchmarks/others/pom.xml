@@ -15,11 +15,13 @@
     <description>The same work with what users would pick instead. Only a module with the profile others: see ../README.md.</description>
 
     <properties>
+        <maven.compiler.release>25</maven.compiler.release>
+        <java-21.skip>true</java-21.skip>
         <automatic.module.name>io.barrel.p2p.benchmarks.others</automatic.module.name>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
 
-        <jgroups.version>5.5.7.Final</jgroups.version>
+        <jgroups.version>5.5.9.Final</jgroups.version>
         <hazelcast.version>5.7.0</hazelcast.version>
 
         <bench.main>io.barrel.p2p.benchmarks.others.Pairs</bench.main>

@@ -17,9 +17,8 @@
 
     <properties>
         <it.directory>${project.basedir}/../../target/it</it.directory>
-        <!-- For all projects that test no particular version. Make it ${spring-boot.version} when all that they need resolves in that version:
-             of 4.1.4, the Gradle plugin and starters such as spring-boot-starter-websocket did not. -->
-        <it.spring-boot.version>4.1.3</it.spring-boot.version>
+        <!-- For all projects that test no particular version. -->
+        <it.spring-boot.version>${spring-boot.version}</it.spring-boot.version>
         <!-- Each project waits for nodes and for files much of the time. -->
         <invoker.parallelThreads>2</invoker.parallelThreads>
         <maven.install.skip>true</maven.install.skip>

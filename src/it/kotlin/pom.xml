@@ -15,7 +15,7 @@
     <description>An application in Kotlin: data classes, suspend functions, validation.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
         <!-- Else a process of the compiler outlives the build. -->
         <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     </properties>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>@it.spring-boot.version@</version>
+        <version>4.1.3</version>
         <relativePath/>
     </parent>
     <groupId>com.example</groupId>
@@ -58,7 +58,7 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-commons</artifactId>
-            <version>@spring-cloud-commons.version@</version>
+            <version>5.0.4</version>
         </dependency>
         <dependency>
             <groupId>com.github.ben-manes.caffeine</groupId>
@@ -71,7 +71,7 @@
         <dependency>
             <groupId>net.javacrumbs.shedlock</groupId>
             <artifactId>shedlock-spring</artifactId>
-            <version>@shedlock.version@</version>
+            <version>7.10.0</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -15,7 +15,7 @@
     <description>An application tested with the test kit.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencyManagement>

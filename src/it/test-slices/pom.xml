@@ -15,7 +15,7 @@
     <description>An application tested with slices, with mocks, and with the starter switched off.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencyManagement>

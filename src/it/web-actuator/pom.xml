@@ -15,7 +15,7 @@
     <description>The starter in a web application with actuator and Prometheus.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

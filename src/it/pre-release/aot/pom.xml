@@ -15,8 +15,8 @@
     <description>The starter in an application whose beans were prepared at build time.</description>
 
     <properties>
-        <java.version>17</java.version>
-        <spring-cloud.version>2025.1.4</spring-cloud.version>
+        <java.version>25</java.version>
+        <spring-cloud.version>2026.0.1</spring-cloud.version>
     </properties>
 
     <dependencyManagement>

@@ -15,7 +15,7 @@
     <description>An application whose configuration is wrong: it must not start, and must say why.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

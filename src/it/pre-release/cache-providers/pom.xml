@@ -15,7 +15,7 @@
     <description>barrel.p2p.cache.wrap with Ehcache, which Hibernate shares through JCache, with Cache2k and with Redis.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@
     <description>An application whose database, used with JPA, refuses former leaders and holds the tables of the cluster.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@
     <description>The starter in an application that spring-boot-devtools restarts.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@
     <description>Nodes run on an image with the modules that the manual lists, and name those that an image lacks.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@
     <description>Two nodes with JPA, Caffeine and JCache's API without a provider, as Spring's Petclinic has them.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -29,7 +29,7 @@
     </modules>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
         <side>without</side>
         <!-- A module declares this as its first dependency if it is also compared with the starter in that place. -->
         <first.groupId>org.springframework.boot</first.groupId>
@@ -41,7 +41,7 @@
             <dependency>
                 <groupId>org.springframework.cloud</groupId>
                 <artifactId>spring-cloud-dependencies</artifactId>
-                <version>2025.1.4</version>
+                <version>2026.0.1</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

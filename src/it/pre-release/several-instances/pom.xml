@@ -15,7 +15,7 @@
     <description>An application written for one instance, the fix for each finding, and three instances behind a balancer.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

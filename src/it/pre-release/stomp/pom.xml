@@ -15,7 +15,7 @@
     <description>A chat on Spring's simple broker, run as several processes with the STOMP bridge.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@
     <description>What annotations on parameters say: constraints, and those of Spring Messaging.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -16,7 +16,7 @@
     <description>The starter in a WAR that is redeployed in Tomcat.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

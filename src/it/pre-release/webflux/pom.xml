@@ -15,7 +15,7 @@
     <description>The starter in a reactive application whose actuator has a port and a base path of its own.</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
     </properties>
 
     <dependencies>

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** What the Dockerfile says about the image; {@code Image} does what it says. */
 class DockerfileTests {
 
-    private static final int OLDEST_JAVA = 17;
+    private static final int OLDEST_JAVA = 25;
 
     private final Dockerfile dockerfile = Dockerfile.read();
     private final Dockerfile.Stage image = dockerfile.image();

@@ -38,14 +38,14 @@ class SpringCloudPageTests {
     @Test
     void dependenciesAreThoseOfTheProjectThatIsBuilt() throws IOException {
         String built = Files.readString(Path.of("../src/it/pre-release/spring-cloud/pom.xml"))
-                .replace("${spring-cloud.version}", "2025.1.4")
+                .replace("${spring-cloud.version}", "2026.0.1")
                 .replaceAll("\\s+", "");
 
         assertThat(Page.of(PAGE).blocks("xml"))
                 .hasSize(2)
                 .allSatisfy(block -> assertThat(built).contains(block.replaceAll("\\s+", "")));
         assertThat(Files.readString(Path.of("../src/it/pre-release/spring-cloud/pom.xml")))
-                .contains("<spring-cloud.version>2025.1.4</spring-cloud.version>");
+                .contains("<spring-cloud.version>2026.0.1</spring-cloud.version>");
     }
 
     @Test

@@ -74,8 +74,7 @@ class LivePropertiesTests {
             live.changed("shop.limit", "4");
             assertThat(shop.getLimit()).isEqualTo(4);
             live.changed("shop.limit", "many");
-            // Spring Cloud begins with the bean's default.
-            assertThat(shop.getLimit()).isEqualTo(cloud ? 1 : 4);
+            assertThat(shop.getLimit()).isEqualTo(4);
             live.changed("stock.limit", "5");
             assertThat(context.getEnvironment().containsProperty("stock.limit")).isFalse();
         });

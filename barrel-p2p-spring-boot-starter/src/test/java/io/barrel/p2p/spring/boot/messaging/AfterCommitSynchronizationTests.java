@@ -107,10 +107,11 @@ class AfterCommitSynchronizationTests {
     }
 
     private void assertCalledOff(CompletionStage<Void> stage, String reason) {
-        assertThatExceptionOfType(CancellationException.class)
-                .isThrownBy(() -> stage.toCompletableFuture().join())
-                .withMessageContaining("to prices")
-                .withMessageContaining(reason);
+        assertThat(stage.handle((done, failure) -> failure)
+                        .toCompletableFuture()
+                        .join())
+                .isInstanceOf(CancellationException.class)
+                .hasMessageContainingAll("to prices", reason);
         assertThat(sent).isEmpty();
     }
 

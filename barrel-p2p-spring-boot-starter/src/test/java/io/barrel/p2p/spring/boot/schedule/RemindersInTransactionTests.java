@@ -2,7 +2,6 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -109,9 +108,11 @@ class RemindersInTransactionTests {
         assertThat(firedInTheEnd()).containsExactly("kept=0");
         assertThat(stages)
                 .hasSize(2)
-                .allSatisfy(stage -> assertThatExceptionOfType(CancellationException.class)
-                        .isThrownBy(() -> stage.toCompletableFuture().join())
-                        .withMessageContaining("of the topic unpaid: the transaction was rolled back"));
+                .allSatisfy(stage -> assertThat(stage.handle((done, failure) -> failure)
+                                .toCompletableFuture()
+                                .join())
+                        .isInstanceOf(CancellationException.class)
+                        .hasMessageContaining("of the topic unpaid: the transaction was rolled back"));
     }
 
     @Test

@@ -6,13 +6,13 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.2.0</version>
+        <version>4.1.3</version>
         <relativePath/>
     </parent>
     <groupId>com.example</groupId>
-    <artifactId>boot-4.2</artifactId>
+    <artifactId>boot-4.1</artifactId>
     <version>1</version>
-    <description>The shop on Spring Boot 4.2, with each QUIC codec.</description>
+    <description>The shop on Spring Boot 4.1, with each QUIC codec.</description>
 
     <dependencyManagement>
         <dependencies>

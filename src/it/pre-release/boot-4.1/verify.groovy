@@ -2,7 +2,7 @@ def project = evaluate(new File(basedir, '../../../../../src/it/pre-release/shop
 def missingMembers = evaluate(project.source('src/it/pre-release/shop/linkage.groovy'))
 def (incubator, maintained) = ['incubator', 'maintained'].collect { new File(basedir, "target/${it}.jar") }
 
-assert project.libraries(maintained).any { it.startsWith('spring-boot-4.2.') }
+assert project.libraries(maintained).any { it.startsWith('spring-boot-4.1.') }
 // This jar has the classes for both codecs.
 assert missingMembers(maintained) == []
 
