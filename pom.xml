@@ -161,6 +161,8 @@
         <!-- Each test class logs to a file here, or to the console if this is empty: see LogFileListener. -->
         <tests.logs>${project.build.directory}/test-logs</tests.logs>
 
+        <!-- Lints of the compiler that a module turns off, each after a comma. -->
+        <lint.excluded/>
         <error-prone.version>2.54.0</error-prone.version>
         <nullaway.version>0.14.4</nullaway.version>
         <extra-enforcer-rules.version>1.14.0</extra-enforcer-rules.version>
@@ -875,16 +877,17 @@
                                 <!-- Error Prone runs inside the Maven JVM: .mvn/jvm.config opens the compiler to it. -->
                                 <compilerArgs>
                                     <!-- processing: complains of every annotation that no processor claims. -->
-                                    <arg>-Xlint:all,-processing</arg>
+                                    <arg>-Xlint:all,-processing${lint.excluded}</arg>
                                     <arg>-Xdoclint:all/protected,-missing</arg>
                                     <!-- Required by Error Prone. -->
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
-                                    <!-- InvalidBlockTag does not know @hidden; doclint reports unknown tags. -->
+                                    <!-- InvalidBlockTag does not know @hidden; doclint reports unknown tags. SQL templates keep their names. -->
                                     <arg>-Xplugin:ErrorProne
                                         -XepDisableWarningsInGeneratedCode
                                         -XepExcludedPaths:.*/target/generated-(test-)?sources/.*
                                         -Xep:DoNotCallSuggester:OFF
+                                        -Xep:InlineFormatString:OFF
                                         -Xep:InvalidBlockTag:OFF
                                         -Xep:NullAway:ERROR
                                         -XepOpt:NullAway:OnlyNullMarked=true</arg>

@@ -15,6 +15,8 @@
 
     <properties>
         <automatic.module.name>io.barrel.p2p</automatic.module.name>
+        <!-- The code that protoc generates fails these two. Error Prone checks our own for fall-through. -->
+        <lint.excluded>,-serial,-fallthrough</lint.excluded>
         <!-- Many tests wait for sockets and timers. -->
         <tests.forks>3</tests.forks>
         <shaded.package>io.barrel.p2p.internal.shaded</shaded.package>

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Reads on a node that cannot know yet what its cluster has. */
 class EarlyMapReadTests {
 
-    private enum Read {
+    enum Read {
         GET,
         SIZE,
         SNAPSHOT;

@@ -40,6 +40,7 @@ class ManyTasksTests {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("seeds")
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void everyTickAndReminderRunsOnceThroughAJoinALeaveAPauseAndAKill(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         try (InMemoryCluster cluster = TestCluster.builder(3).seed(seed).inMemory()) {

@@ -42,7 +42,7 @@ class TombstoneCapacityTests {
     @AutoClose
     private final LogCapture log = new LogCapture("io.barrel.p2p.Problems");
 
-    private enum Kind {
+    enum Kind {
         MAP,
         TOPIC
     }

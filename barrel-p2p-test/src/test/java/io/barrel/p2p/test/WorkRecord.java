@@ -66,6 +66,7 @@ final class WorkRecord {
         cluster.memoryNetwork().time().after(CALL_MILLIS, () -> lead(node, candidacy));
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private void onLeaderCall(TestNode node, Leadership held) {
         leaderCalls++;
         if (terms.stream().noneMatch(term -> term.leadership() == held)) {

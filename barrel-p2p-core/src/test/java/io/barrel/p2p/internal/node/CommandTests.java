@@ -24,6 +24,7 @@ class CommandTests {
     private final NodeMachine machine =
             TestNodes.node(1, () -> 1_700_000_000_000L, new SplittableRandom(1), outputs::add);
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private CommandResult execute(StateCommand command) {
         outputs.clear();
         machine.handle(new NodeInput.Execute(command), 1);

@@ -156,7 +156,6 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         return Optional.of(new NodeInput.TimerFired(timer));
     }
 
-    /** Some are any bytes, most are such that they get past the codec. */
     /** As the other side gets it. */
     private static Frame asReceived(Frame sent) {
         return new Frame(sent.protocol(), sent.assemble());

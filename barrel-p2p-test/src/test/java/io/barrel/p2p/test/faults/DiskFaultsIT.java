@@ -32,7 +32,7 @@ class DiskFaultsIT {
     /** The time before, during and after the fault. The profile pre-release sets ten seconds. */
     private static final Duration LASTING = Duration.ofSeconds(Long.getLong("faults.seconds", 1));
 
-    private enum Fault {
+    enum Fault {
         FULL,
         STANDS_STILL,
         READ_ONLY,

@@ -60,7 +60,7 @@ final class LoopProbe {
         if (loop == null) {
             loop = findLoop();
         }
-        used = Math.max(used, THREADS.getThreadCpuTime(loop.getId()));
+        used = Math.max(used, THREADS.getThreadCpuTime(loop.threadId()));
         return used;
     }
 

@@ -85,7 +85,7 @@ final class KnownSettings {
         } catch (ClassNotFoundException | LinkageError notOfThisApplication) {
             return Set.of();
         }
-        return parts;
+        return Set.copyOf(parts);
     }
 
     private static List<String> leaves(String prefix, JsonNode node) {
@@ -96,6 +96,6 @@ final class KnownSettings {
         node.properties()
                 .forEach(child -> leaves.addAll(
                         leaves(prefix.isEmpty() ? child.getKey() : prefix + "." + child.getKey(), child.getValue())));
-        return leaves;
+        return List.copyOf(leaves);
     }
 }

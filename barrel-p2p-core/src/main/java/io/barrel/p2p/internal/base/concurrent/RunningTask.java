@@ -102,6 +102,7 @@ public final class RunningTask {
 
     /** That of its thread, because the first identity hash code of an object costs as much as a short task. */
     @Override
+    @SuppressWarnings("EqualsHashCode") // compared by identity
     public int hashCode() {
         return thread.hashCode();
     }

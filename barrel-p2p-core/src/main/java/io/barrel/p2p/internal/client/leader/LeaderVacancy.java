@@ -19,7 +19,10 @@ final class LeaderVacancy {
 
     private final Claims claims;
     private final Supplier<String> cause;
+
+    @SuppressWarnings("UndefinedEquals") // futures are compared by identity
     private final Set<CompletableFuture<Void>> waiting = new HashSet<>();
+
     private boolean running;
     private boolean ledHere;
     private boolean ledElsewhere;

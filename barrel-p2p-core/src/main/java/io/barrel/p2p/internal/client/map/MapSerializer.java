@@ -37,6 +37,7 @@ final class MapSerializer<T> {
     }
 
     /** Whether objects are stored as they are: each has one serialized form, which can be read. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     boolean isVerbatim() {
         return format == MapFormat.TEXT || format == MapFormat.BYTES;
     }

@@ -303,7 +303,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     @Override
     public Set<Integer> held() {
         if (!claims.isResponsive(false)) {
-            return Set.of();
+            return new TreeSet<>();
         }
         return localPartitions.stream()
                 .filter(partition -> partition.held() != null)

@@ -28,13 +28,13 @@ public final class LocalAddresses {
     private static final Comparator<Candidate> BETTER_FIRST = Comparator.comparing(Candidate::reach)
             .thenComparing(Candidate::isIpv6)
             .thenComparing(candidate -> candidate.address().lifetime())
-            .thenComparing(Candidate::metric);
+            .thenComparingLong(Candidate::metric);
 
     /** Equal ones have a fixed order too, so that a node finds the same address at each start. */
     private static final Comparator<Candidate> BEST_FIRST = BETTER_FIRST
-            .thenComparing(candidate -> candidate.nic().index())
+            .thenComparingInt(candidate -> candidate.nic().index())
             .thenComparing(candidate -> !candidate.isNearGateway())
-            .thenComparing(Candidate::position)
+            .thenComparingInt(Candidate::position)
             .thenComparing(Candidate::bytes, Arrays::compareUnsigned);
 
     private final List<Candidate> candidates;

@@ -31,7 +31,7 @@ final class KeyBackups {
     private static final String UNFINISHED = "[0-9]*T[0-9]*Z*" + SecureFiles.TEMPORARY;
 
     private static final Comparator<String> BY_AGE = Comparator.comparing((String name) -> name.split("-", 2)[0])
-            .thenComparing(String::length)
+            .thenComparingInt(String::length)
             .thenComparing(Comparator.naturalOrder());
 
     private final SecureFiles files;

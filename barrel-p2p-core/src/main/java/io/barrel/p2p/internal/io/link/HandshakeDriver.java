@@ -61,6 +61,7 @@ public abstract class HandshakeDriver {
      *
      * @param dial null if the peer dialled
      */
+    @SuppressWarnings("this-escape") // the callback is not called during construction
     protected HandshakeDriver(
             Authenticator authenticator,
             HandshakeReporter reports,

@@ -208,6 +208,7 @@ public final class LinkTable {
     /**
      * Whether frames of that link are still accepted: it is the current one, or a superseded one that is being drained.
      */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     public boolean accepts(Link link) {
         return superseded.contains(link)
                 || link(link.peer()).filter(current -> current == link).isPresent();
@@ -269,6 +270,7 @@ public final class LinkTable {
     }
 
     /** A link ended; see {@link TransportListener#linkDown}. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     public void linkDown(Link link, LinkEnd end) {
         superseded.remove(link);
         PeerEntry entry = entries.get(link.peer());

@@ -172,6 +172,7 @@ final class AddressSockets {
      * A packet has come to one of the sockets; returns it as the codecs must see it, with the first socket as its
      * recipient.
      */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     DatagramPacket received(Channel socket, DatagramPacket packet) {
         if (socket == primary) {
             // The packet came to a local address without a socket of its own, so that address may be new.
@@ -187,6 +188,7 @@ final class AddressSockets {
         return new DatagramPacket(packet.content(), udp.address(), sender);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private SocketBoundAddress rememberSocket(InetSocketAddress peer, Channel socket) {
         SocketBoundAddress known = lastSockets.get(peer);
         if (known != null && known.socket == socket) {
@@ -296,6 +298,7 @@ final class AddressSockets {
     }
 
     /** The socket that a packet to this peer leaves from. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     Channel socketFor(InetSocketAddress peer) {
         // For a peer whose changes of address it sees, the codec may use an address object of its own.
         SocketBoundAddress via = peer instanceof SocketBoundAddress named ? named : lastSockets.get(peer);

@@ -115,6 +115,7 @@ final class ConnectionMigration {
     }
 
     /** A packet of the peer has come to a socket of this link. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private void onPacket(Channel socket) {
         Channel before = previousSocket;
         if (before != null && socket == sockets.socketFor(connection.remote())) {

@@ -102,6 +102,7 @@ final class SharedSocket extends AbstractChannel {
 
     /** Hands packets to the sockets; their promises complete here, at flush, and may lead to further packets. */
     @Override
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     protected void doWrite(ChannelOutboundBuffer in) {
         Channel udp = sockets.primary();
         do {

@@ -21,6 +21,7 @@ public abstract class LwwState implements ReplicatedState {
     /**
      * Creates an empty state. Its name includes the reserved prefix; the other parameters are those of {@link LwwMap}.
      */
+    @SuppressWarnings("this-escape") // the callback is not called during construction
     protected LwwState(
             String name,
             ReplicaConfig config,
@@ -34,6 +35,7 @@ public abstract class LwwState implements ReplicatedState {
     }
 
     /** Creates an empty state with rules for its entries, which is kept on disk. */
+    @SuppressWarnings("this-escape") // the callback is not called during construction
     protected LwwState(
             String name,
             ReplicaConfig config,

@@ -39,6 +39,7 @@ public abstract class OwnedState implements ReplicatedState {
     private long now;
 
     /** Creates an empty state. Its name includes the reserved prefix. */
+    @SuppressWarnings("this-escape") // the callback is not called during construction
     protected OwnedState(
             String name,
             ReplicaConfig config,

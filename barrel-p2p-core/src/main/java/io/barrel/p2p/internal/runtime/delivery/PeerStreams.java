@@ -99,6 +99,7 @@ final class PeerStreams {
     }
 
     /** Another link carries frames now, or none. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void onLinkChanged(@Nullable Link now) {
         if (now == link) {
             return;

@@ -157,6 +157,7 @@ public final class LoopCallQueue {
     }
 
     /** Removes a task that has ended from the list of started tasks. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void unlink(LoopTask task) {
         if (task.next != null) {
             task.next.prev = task.prev;

@@ -34,10 +34,13 @@ public final class ShardEvents {
                         .add(seat);
             }
         }
-        List<PartitionOwnerChanged> events = new ArrayList<>();
-        changes.forEach((change, partitions) ->
-                events.add(new PartitionOwnerChanged(NAMES.name(group), partitions, change.owner(), change.former())));
-        return events;
+        return changes.entrySet().stream()
+                .map(change -> new PartitionOwnerChanged(
+                        NAMES.name(group),
+                        change.getValue(),
+                        change.getKey().owner(),
+                        change.getKey().former()))
+                .toList();
     }
 
     private static @Nullable NodeId node(@Nullable Fence fence) {

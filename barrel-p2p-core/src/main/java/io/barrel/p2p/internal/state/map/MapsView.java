@@ -84,7 +84,10 @@ public final class MapsView {
      */
     public @Nullable KeyIndex index(String map, MapFormat<?> format, Function<ByteString, Object> identify) {
         Content content = maps.get(map);
-        while (content != null) {
+        if (content == null) {
+            return null;
+        }
+        while (true) {
             List<Indexed> known = content.indexes;
             for (Indexed indexed : known) {
                 if (indexed.format().equals(format)) {
@@ -96,7 +99,6 @@ public final class MapsView {
                 return index;
             }
         }
-        return null;
     }
 
     /** Adds an index, and drops the oldest if there are too many. Returns false if another thread has changed them. */

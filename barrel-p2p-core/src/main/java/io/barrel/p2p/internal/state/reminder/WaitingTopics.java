@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.state.task.RunQuotas;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -72,7 +73,7 @@ final class WaitingTopics {
                         (ReminderTopic topic) -> topic.taskRunner().runningCount())
                 .thenComparing(topic -> topic.name().compareTo(lastServed) <= 0)
                 .thenComparing(ReminderTopic::name));
-        return resumable;
+        return Collections.unmodifiableList(resumable);
     }
 
     private List<ReminderTopic> nextWithoutThread(NavigableMap<String, ReminderTopic> queue, int max) {

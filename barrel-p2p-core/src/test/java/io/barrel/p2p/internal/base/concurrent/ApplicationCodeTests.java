@@ -33,6 +33,7 @@ class ApplicationCodeTests {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void unprintableCauseIsReplacedAndTheRestIsKept() {
         Throwable thrown = new IllegalStateException("shipping failed", new RecursiveException());
 
@@ -53,6 +54,7 @@ class ApplicationCodeTests {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void printableFailureIsPassedOnAsItIsEvenWithACycle() {
         Throwable first = new IllegalStateException("first");
         first.initCause(new IllegalStateException("second", first));

@@ -81,6 +81,7 @@ class CallbackSchedulerTests {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // each call returns another future
     void callbacksMayWaitInAllOf() {
         run(
                 20,

@@ -76,7 +76,7 @@ class RotationCrashTests {
         keys.rotateCertificate();
     }
 
-    private enum Rotation {
+    enum Rotation {
         IDENTITY,
         CERTIFICATE,
         IDENTITY_BACK,

@@ -47,7 +47,7 @@ class TrustStoreCrashTests {
 
     private int runs;
 
-    private enum Change {
+    enum Change {
         PIN_NEW,
         PIN_NEW_WITH_HASHED_FILE,
         REPLACE,

@@ -128,7 +128,6 @@ class RouterFuzzTests implements RouterPorts {
         return path;
     }
 
-    /** By a sender mostly who is the last that it says the request has passed. */
     /** As it comes from the codec, which refuses those that would grow too long. */
     private static RelayMessage.Request decodable(RelayMessage.Request request) {
         return DecoderContract.decoded(() -> RelayCodec.decode(RelayCodec.encode(request)))

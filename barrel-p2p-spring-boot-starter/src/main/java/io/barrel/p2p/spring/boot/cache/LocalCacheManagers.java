@@ -54,6 +54,7 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     public void onApplicationEvent(ContextRefreshedEvent event) {
         if (event.getApplicationContext() == context && enabled) {
             for (LocalManager local : find()) {

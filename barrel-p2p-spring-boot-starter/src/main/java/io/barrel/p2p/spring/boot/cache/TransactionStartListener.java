@@ -27,7 +27,7 @@ final class TransactionStartListener
     private static final ThreadLocal<Long> start = new ThreadLocal<>();
 
     private static final TransactionExecutionListener LISTENER = new TransactionExecutionListener() {
-        /** Some databases take their snapshot while the transaction begins. */
+        // Some databases take their snapshot while the transaction begins.
         @Override
         public void beforeBegin(TransactionExecution transaction) {
             start.set(CacheClock.now());

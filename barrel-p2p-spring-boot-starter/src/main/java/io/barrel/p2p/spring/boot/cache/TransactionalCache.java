@@ -77,6 +77,7 @@ final class TransactionalCache {
         return shared.store().isLoading() ? getOrLetStoreLoad(key) : getIfPresent(key);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private @Nullable ValueWrapper getOrLetStoreLoad(Object key) {
         PendingChanges pending = pendingChangesFor(key);
         if (pending != null) {

@@ -65,6 +65,7 @@ final class WrappedCacheManager implements NodeCaches, DisposableBean {
     }
 
     /** The local manager may have replaced a cache. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private static boolean isStoreOf(TransactionalCache cache, Cache found) {
         return cache.shared().store().cache().getNativeCache() == found.getNativeCache();
     }

@@ -169,7 +169,7 @@ final class OriginalValues {
      *
      * @param modifiable a substitute for a container that cannot be changed
      */
-    @SuppressWarnings("unchecked") // the copy has the class of the container
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // the copy has the class of the container
     private static <T> void change(BeanProperty property, T present, Supplier<T> modifiable, Consumer<T> change) {
         T changed = property.setter() == null ? present : (T) CopyOnWriteBinding.copy(present);
         try {

@@ -61,6 +61,7 @@ final class RunEntityManager {
      * Runs a check before each use of the entity manager. Checking its statements would be too late: it sends them at
      * the commit, when the method has left its tenant.
      */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void checkEachUse(Runnable check) {
         Class<?> type = entityManager.getClass();
         ReflectionUtils.setField(

@@ -82,6 +82,7 @@ final class ServiceClient implements InvocationHandler {
                 : calls.exceptions(called).read(failure);
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private Object ofObject(Object proxy, Method method, @Nullable Object[] arguments) {
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];

@@ -92,7 +92,7 @@ record ServiceContract(Map<Signature, ServiceMethod> methods) {
                     null);
         }
         Map<Signature, ServiceMethod> named =
-                new TreeMap<>(Comparator.comparing(Signature::name).thenComparing(Signature::parameters));
+                new TreeMap<>(Comparator.comparing(Signature::name).thenComparingInt(Signature::parameters));
         methods.forEach(method -> {
             ServiceMethod next = ServiceMethod.of(owner, type, method);
             ServiceMethod other = named.putIfAbsent(Signature.of(method), next);

@@ -230,6 +230,7 @@ class CacheRacesTests {
         // The search for a cycle looks this thread up, after it has seen that the row is not loaded yet.
         Thread other = new Thread(rowThenPage) {
             @Override
+            @SuppressWarnings("EqualsHashCode") // compared by identity
             public int hashCode() {
                 if (Thread.currentThread() == self && !asksForPage.getAndSet(true)) {
                     loadingRow.open();

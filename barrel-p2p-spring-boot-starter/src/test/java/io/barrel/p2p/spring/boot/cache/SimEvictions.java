@@ -48,6 +48,7 @@ final class SimEvictions {
         return argument instanceof EvictionListener || argument instanceof Consumer;
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private Object delay(Object listener) {
         return proxy(listener, (proxy, method, arguments) -> {
             if (method.getName().equals("equals")) {

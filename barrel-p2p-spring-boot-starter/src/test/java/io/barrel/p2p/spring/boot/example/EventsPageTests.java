@@ -10,7 +10,6 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.P2pEvent;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.net.URL;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +88,7 @@ class EventsPageTests {
                 .toList();
     }
 
-    private static URL location(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource().getLocation();
+    private static String location(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().toString();
     }
 }

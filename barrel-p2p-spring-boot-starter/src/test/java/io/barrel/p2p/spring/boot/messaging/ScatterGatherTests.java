@@ -47,6 +47,7 @@ class ScatterGatherTests {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     void thousandsThatFailAtOnceDoNotOverflowTheStack() {
         RuntimeException down = new IllegalStateException("down");
 

@@ -61,6 +61,7 @@ public final class VirtualDatabase {
         };
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private <T> T proxy(Class<T> type, T target, BooleanSupplier reachable) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             String called = method.getName();

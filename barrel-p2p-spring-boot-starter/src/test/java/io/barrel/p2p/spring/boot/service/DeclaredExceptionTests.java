@@ -45,6 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Exceptions that the methods of a service declare, thrown in one application and caught in another. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("serial") // its exceptions are sent as JSON
 class DeclaredExceptionTests {
 
     @SuppressWarnings("NullAway.Init")

@@ -348,7 +348,7 @@ class MapperSettingsTests {
 
         @Override
         public int hashCode() {
-            return Objects.hash(fullName);
+            return Objects.hashCode(fullName);
         }
     }
 }

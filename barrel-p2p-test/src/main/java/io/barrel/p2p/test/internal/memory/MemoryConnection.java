@@ -70,6 +70,7 @@ final class MemoryConnection {
     }
 
     /** Whether the transport has another certificate by now. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     boolean isOutdated() {
         return transport.certificate() != certificate;
     }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
 import java.lang.annotation.Annotation;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -100,7 +101,7 @@ public final class AnnotatedBeans {
                     type,
                     method -> found.add(name + "." + method.getName()),
                     method -> AnnotatedElementUtils.hasAnnotation(method, annotation));
-            return found;
+            return Collections.unmodifiableSet(found);
         } catch (RuntimeException | LinkageError e) {
             logger.debug("Bean '{}' is not searched for annotations: a class that it refers to is missing", bean, e);
             return Set.of();

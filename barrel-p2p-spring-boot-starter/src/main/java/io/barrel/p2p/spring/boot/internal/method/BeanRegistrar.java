@@ -44,6 +44,7 @@ public abstract class BeanRegistrar
      * @param annotation the annotation to look for, on classes or methods
      * @param phase the phase in which to register
      */
+    @SuppressWarnings("this-escape") // the callback is not called during construction
     protected BeanRegistrar(ConfigurableListableBeanFactory beans, Class<? extends Annotation> annotation, int phase) {
         this.beans = beans;
         this.annotation = annotation;

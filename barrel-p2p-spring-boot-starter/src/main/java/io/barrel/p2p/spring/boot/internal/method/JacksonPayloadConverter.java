@@ -90,6 +90,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
                 payload, type, keyReaders, key -> new JsonPayloadReader(keyMapper.obtain(), mapper.constructType(key)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private @Nullable Object convert(
             ByteBuffer payload,
             Type type,

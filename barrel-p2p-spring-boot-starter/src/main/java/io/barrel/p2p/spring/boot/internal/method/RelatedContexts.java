@@ -82,6 +82,7 @@ final class RelatedContexts {
     }
 
     /** The annotated beans of the contexts above the given one, up to that of the registrar. */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     private Set<String> ofParents(ConfigurableListableBeanFactory below) {
         Set<String> names = new TreeSet<>();
         ConfigurableListableBeanFactory parent = below;

@@ -133,6 +133,7 @@ public final class LogoutFilter extends OncePerRequestFilter implements Ordered 
         }
 
         /** The Servlet API has no wrapper class for sessions. */
+        @SuppressWarnings("ReferenceEquality") // compared by identity
         private WatchedSession watch(HttpSession session) {
             SessionCalls calls = (target, method, arguments) -> switch (method.getName()) {
                 case "invalidate" -> invalidate(session);

@@ -26,6 +26,7 @@ public final class HibernateFlush {
      * @param transaction the transaction object of a manager
      * @return false if that is no active transaction of Hibernate
      */
+    @SuppressWarnings("ReferenceEquality") // compared by identity
     static boolean after(Object transaction, Runnable callback) {
         Object holder = Getters.call(transaction, "getEntityManagerHolder");
         holder = holder == null ? Getters.call(transaction, "getSessionHolder") : holder;
