@@ -158,6 +158,9 @@
         <its.excluded/>
         <its.forks>1</its.forks>
         <its.jvm/>
+        <!-- Failsafe itself does not read skipTests. -->
+        <skipTests>false</skipTests>
+        <skipITs>${skipTests}</skipITs>
         <!-- Each test class logs to a file here, or to the console if this is empty: see LogFileListener. -->
         <tests.logs>${project.build.directory}/test-logs</tests.logs>
 
