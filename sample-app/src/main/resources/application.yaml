@@ -52,6 +52,10 @@ management:
   endpoint:
     health:
       show-details: always
+  metrics:
+    observations:
+      # The Grafana dashboard shows the requests and handlers that are in progress.
+      include-active-long-task-timer: true
 
 logging:
   pattern:

@@ -195,7 +195,8 @@ class MetricsReferenceTests {
     }
 
     private NodeApplication start(String name, String... properties) {
-        String[] prefixed = new String[properties.length];
+        String[] prefixed = new String[properties.length + 1];
+        prefixed[properties.length] = "management.metrics.observations.include-active-long-task-timer=true";
         for (int i = 0; i < properties.length; i++) {
             prefixed[i] = "barrel.p2p." + properties[i];
         }

@@ -79,7 +79,7 @@ class ServerSentEventsRecipeTests {
         for (int i = 0; i < 1_500; i++) {
             String text = i + "x".repeat(20_000);
             application.context.getBean(P2pTemplate.class).publish("news", text);
-            assertThat(reading.next()).isEqualTo("data:" + text);
+            assertThat(reading.next()).isEqualTo("data: " + text);
         }
     }
 
@@ -116,7 +116,7 @@ class ServerSentEventsRecipeTests {
                 stall(stalled, application, reading);
                 Iterator<String> later = browse(application);
                 cluster.publish("news", "last");
-                assertThat(List.of(reading.next(), later.next())).containsOnly("data:last");
+                assertThat(List.of(reading.next(), later.next())).containsOnly("data: last");
             }
 
             application.context.close();

@@ -115,7 +115,8 @@ class TaskObservationsTests {
                 data,
                 "spring.main.lazy-initialization=true",
                 "barrel.p2p.claim.arrival-timeout=0s",
-                "barrel.p2p.schedule.stop-timeout=1s");
+                "barrel.p2p.schedule.stop-timeout=1s",
+                "management.metrics.observations.include-active-long-task-timer=true");
     }
 
     private static void remind(NodeApplication node, String topic, String name, Reminder reminder) {

@@ -164,7 +164,7 @@ class P2pLockProviderTests {
                 .lock(LockCluster.configuration(JOB, ofSeconds(30), ZERO))
                 .orElseThrow();
         ArgumentCaptor<Runnable> extension = ArgumentCaptor.captor();
-        var unused = verify(timer).scheduleAtFixedRate(extension.capture(), anyLong(), anyLong(), any());
+        var unused = verify(timer).schedule(extension.capture(), anyLong(), any());
 
         cluster.advance(ofSeconds(20));
         extension.getValue().run();
