@@ -9,7 +9,9 @@ def script = project.gradleBlock('guide/02-getting-started.md')
 def example = project.gradle(project.folder('example', sources + ['build.gradle.kts': script]))
 
 // Gradle reads our models as Maven does: classifiers, exclusions and optional dependencies.
-assert project.libraries(example) == project.libraries(project.maven(project.folder('maven', sources + files.subMap('pom.xml'))))
+// Only Maven lets Spring Boot's BOM lower the version of SQLite.
+def libraries = { jar -> project.libraries(jar).collect { it.replaceFirst(/(?<=sqlite-jdbc)-.+/, '') } }
+assert libraries(example) == libraries(project.maven(project.folder('maven', sources + files.subMap('pom.xml'))))
 
 // The lines for Spring Boot 4.0 keep that version.
 def lines = project.gradleBlock('reference/compatibility.md')

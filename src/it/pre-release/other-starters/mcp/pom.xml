@@ -19,7 +19,7 @@
         <dependency>
             <groupId>org.springframework.ai</groupId>
             <artifactId>spring-ai-starter-mcp-server-webmvc</artifactId>
-            <version>2.1.1</version>
+            <version>2.0.3</version>
         </dependency>
     </dependencies>
 </project>

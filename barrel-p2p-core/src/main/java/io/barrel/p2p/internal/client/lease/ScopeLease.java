@@ -135,6 +135,9 @@ public final class ScopeLease {
         if (side.isConfirmed() && (side.isOutdated() || (state == State.CONFIRMING && contested))) {
             reconcile(now);
         }
+        if (!leaving && now >= lookAroundAt) {
+            lookAround(now);
+        }
         if (leaving && hasNothingToRelease(now)) {
             rivals.withdraw().thenRun(() -> released.complete(null));
         } else if (!calling) {
@@ -161,9 +164,6 @@ public final class ScopeLease {
             renew(now);
         } else if (now >= compareAt && (contested || side.hasLostMembers() || node.isSplit())) {
             compare(now);
-        }
-        if (!calling && now >= lookAroundAt) {
-            lookAround(now);
         }
     }
 

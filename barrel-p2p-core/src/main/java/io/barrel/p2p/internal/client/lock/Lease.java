@@ -70,6 +70,12 @@ public final class Lease {
         return token;
     }
 
+    /** Refuses a request that no leader has seen, which also ends it. */
+    void refuse() {
+        decision().complete(Result.REFUSED);
+        end().complete(null);
+    }
+
     /** Whether it needs a lease of the arbiter. */
     boolean isExclusive() {
         return exclusive != null;

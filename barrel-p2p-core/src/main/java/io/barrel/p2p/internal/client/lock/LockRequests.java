@@ -55,7 +55,7 @@ final class LockRequests {
     void acquire(Lease lease, long atMostMillis, long atLeastMillis, @Nullable String task) {
         String name = lease.name();
         if (context.hasLeft() || lease.withdrawn) {
-            end(lease, Result.REFUSED);
+            lease.refuse();
         } else if (calls.size() >= Locks.MAX_CALLS) {
             fail(lease, Locks.MAX_CALLS + " other requests for locks wait on this node");
         } else if (!elections.use(name, this::isInUse)) {
@@ -74,11 +74,6 @@ final class LockRequests {
 
     private long requestDeadline() {
         return context.now() + Locks.DECISION_TIMEOUT.toMillis();
-    }
-
-    private static void end(Lease lease, Result result) {
-        lease.decision().complete(result);
-        lease.end().complete(null);
     }
 
     private static void fail(Lease lease, String why) {

@@ -98,7 +98,7 @@ public final class Locks implements Capability {
         Runnable ask =
                 () -> ask(locks, lease, machine -> machine.acquire(lease, atMostMillis, atLeastMillis, scheduled));
         if (exclusive == null && locks != null && locks.node.defersWork()) {
-            decision.complete(Result.REFUSED);
+            lease.refuse();
         } else if (exclusive == null) {
             ask.run();
         } else {
@@ -128,8 +128,7 @@ public final class Locks implements Capability {
             if (answers) {
                 askCluster.run();
             } else {
-                lease.decision().complete(Result.REFUSED);
-                lease.end().complete(null);
+                lease.refuse();
             }
         });
         lease.decision().whenComplete((decision, failure) -> {

@@ -75,12 +75,13 @@ final class LeaseTable {
     }
 
     /**
-     * H2 closes its file when the JVM begins to shut down, so a node cannot release the lease of its scope there. Its
-     * next start does, and finds it by the node's name, with which each holder begins.
+     * H2 closes its file when the JVM begins to shut down, so a node cannot release the leases of its scope and its
+     * locks there. Its next start does, and finds them by the node's name, with which each holder begins. A lock that
+     * this node still holds is not requested here, because the cluster refuses it first.
      */
     private boolean releaseIfLeftBehind(JdbcTemplate jdbc, Row row, LeaseRequest request) {
         boolean isLeftBehind = database.dialect() == Dialect.H2
-                && request.name().equals(ScopeLease.NAME)
+                && (request.name().equals(ScopeLease.NAME) || request.name().startsWith(LOCK))
                 && row.holder().startsWith(request.holder().split("/", -1)[0] + "/");
         if (isLeftBehind) {
             release(jdbc, new LeaseRequest(request.name(), row.scope(), row.holder(), request.duration()));

@@ -234,13 +234,14 @@ abstract class JdbcLeaseArbiterContract {
         verifyNoInteractions(ofStore);
     }
 
-    @Test
-    void onlyOnH2ARestartedNodeTakesOverItsLeaseOfTheScope() {
-        done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@host/first/1", LONG), 1));
+    @ParameterizedTest
+    @ValueSource(strings = {"scope", "lock:report"})
+    void onlyOnH2ARestartedNodeTakesOverItsLease(String name) {
+        done(arbiter().acquire(new LeaseRequest(name, ORDERS, "a@host/first/1", LONG), 1));
 
-        assertThat(done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@ho/first/1", LONG), 1)))
+        assertThat(done(arbiter().acquire(new LeaseRequest(name, ORDERS, "a@ho/first/1", LONG), 1)))
                 .isEmpty();
-        assertThat(done(arbiter().acquire(new LeaseRequest("scope", ORDERS, "a@host/second/1", LONG), 1))
+        assertThat(done(arbiter().acquire(new LeaseRequest(name, ORDERS, "a@host/second/1", LONG), 1))
                         .isPresent())
                 .isEqualTo(database.dialect() == Dialect.H2);
     }
