@@ -161,7 +161,7 @@ class ThreeInstancesTests {
 
         for (CompletableFuture<HttpResponse<Stream<String>>> stream : streams) {
             try (Stream<String> lines = stream.join().body()) {
-                assertThat(lines.filter(line -> line.startsWith("data:")).findFirst()).hasValue("data:rates are up");
+                assertThat(lines.filter(line -> line.startsWith("data:")).findFirst()).hasValue("data: rates are up");
             }
         }
     }

@@ -56,11 +56,12 @@ class RedeploymentIT {
     }
 
     @Test
-    void incubatorCodecInTomcatsLibDirectoryLeavesNothing() throws Exception {
+    void incubatorCodecInTomcatsLibDirectoryLeavesOnlyTheFirstClassLoader() throws Exception {
         try (TomcatProcess tomcat = new TomcatProcess("shared", Codec.INCUBATOR_IN_TOMCAT)) {
             redeploy(tomcat);
             assertThat(tomcat.log()).contains("QUIC codec netty-incubator-codec-quic");
-            assertNoLeak(tomcat, 0);
+            // On Java 25, Netty keeps the exception that explains why it has no Unsafe, and so the first caller's classes.
+            assertNoLeak(tomcat, 1);
         }
     }
 
