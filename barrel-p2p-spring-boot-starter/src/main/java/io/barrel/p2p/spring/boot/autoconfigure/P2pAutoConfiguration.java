@@ -183,8 +183,9 @@ public final class P2pAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "p2pEngineLifecycle")
-    P2pEngineLifecycle p2pEngineLifecycle(BarrelP2p node, ApplicationContext context) {
-        return new P2pEngineLifecycle(node, context.getClassLoader(), shutdownPhase(context.getEnvironment()));
+    P2pEngineLifecycle p2pEngineLifecycle(
+            BarrelP2p node, ApplicationContext context, ObjectProvider<P2pLeaveLifecycle> leave) {
+        return new P2pEngineLifecycle(node, context.getClassLoader(), shutdownPhase(context.getEnvironment()), leave);
     }
 
     @Bean

@@ -4,6 +4,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.concurrent.ContextClassLoaders;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
@@ -24,9 +25,12 @@ final class P2pEngineLifecycle implements SmartLifecycle {
     private final BarrelP2p node;
     private final @Nullable ClassLoader loader;
     private final Duration handOverTimeout;
+    private final ObjectProvider<P2pLeaveLifecycle> leave;
 
     /** Creates the lifecycle of a node whose threads get that loader, and which stops within a phase of that length. */
-    P2pEngineLifecycle(BarrelP2p node, @Nullable ClassLoader loader, Duration phase) {
+    P2pEngineLifecycle(
+            BarrelP2p node, @Nullable ClassLoader loader, Duration phase, ObjectProvider<P2pLeaveLifecycle> leave) {
+        this.leave = leave;
         this.node = node;
         this.loader = loader;
         Duration time = phase.compareTo(MAX_HAND_OVER) > 0 ? MAX_HAND_OVER : phase;
@@ -41,6 +45,7 @@ final class P2pEngineLifecycle implements SmartLifecycle {
 
     @Override
     public void stop() {
+        leave.ifUnique(leaving -> leaving.awaitLeave(handOverTimeout));
         node.stop(handOverTimeout);
     }
 

@@ -6,6 +6,7 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,7 +22,7 @@ import org.springframework.context.SmartLifecycle;
  * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still
  * finishes requests. Work exclusive to this node is drained first, because another node takes it over as soon as this
  * one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That bean also starts the node; this
- * one only remembers that the node has to leave. Spring's threads start and stop it, and share a volatile flag. Each
+ * one only remembers that the node has to leave. Spring's threads start and stop it, and share volatile fields. Each
  * step of the stop begins on the thread that completes the one before, or on that of the timeouts.
  */
 final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
@@ -44,6 +45,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
     private final Duration drainTimeout;
     private final DelayScheduler timeouts = new DelayScheduler("barrel-p2p-leave");
     private volatile boolean running;
+    private volatile CountDownLatch left = new CountDownLatch(0);
 
     /**
      * Leaves when it is stopped.
@@ -90,6 +92,8 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
             return;
         }
         node.beginStop();
+        CountDownLatch leaving = new CountDownLatch(1);
+        left = leaving;
         long deadline = System.nanoTime() + drainTimeout.toNanos();
         within(drainTimeout.toMillis(), this::finish)
                 .handle(P2pLeaveLifecycle::warnOfWork)
@@ -104,8 +108,23 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
                                         "Stopping without a confirmed leave; peers may report this node as failed: {}",
                                         failure.toString());
                     }
+                    leaving.countDown();
                     callback.run();
                 });
+    }
+
+    /**
+     * Waits until a leave that has begun is over. Spring does not wait for it if a bean of the same phase stops the
+     * context again, as a binder of Spring Cloud Stream does.
+     */
+    void awaitLeave(Duration timeout) {
+        try {
+            if (!left.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                logger.debug("The node stops before it has left the cluster");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** The node enforces the deadline itself, so that unreleased partitions get {@code lost} before it leaves. */

@@ -196,6 +196,24 @@ class P2pLifecycleTests {
     }
 
     @Test
+    void nodeStopsAfterItsLeaveEvenIfSpringDoesNotWaitForThat() {
+        given(mock.node.retire(any())).willAnswer(call -> work);
+        work = new CompletableFuture<>();
+        runner.run(context -> {
+            context.getBean(P2pLeaveLifecycle.class).stop();
+            Thread stopping = new Thread(context.getBean(P2pEngineLifecycle.class)::stop);
+            stopping.start();
+            Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING || !stopping.isAlive());
+            work.complete(null);
+            stopping.join();
+
+            InOrder order = inOrder(mock.node);
+            order.verify(mock.node).leave();
+            order.verify(mock.node).stop(any());
+        });
+    }
+
+    @Test
     void workLeavesTimeToLeaveBeforeTheNextPhase() {
         Duration patience = Duration.ofSeconds(20);
 
