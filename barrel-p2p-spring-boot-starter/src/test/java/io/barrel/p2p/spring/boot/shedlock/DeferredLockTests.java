@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.returnsFirstArg;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.RETURNS_DEFAULTS;
 import static org.mockito.Mockito.mock;
@@ -25,7 +24,7 @@ class DeferredLockTests {
         LockPort node = mock(call -> call.getMethod().getName().equals("state")
                 ? mock(call.<Class<?>>getArgument(1), RETURNS_DEEP_STUBS)
                 : RETURNS_DEFAULTS.answer(call));
-        willAnswer(returnsFirstArg()).given(node).awaitable(any());
+        given(node.awaitable(any())).willAnswer(returnsFirstArg());
         given(node.defersWork()).willReturn(true);
         Locks locks = new Locks(() -> Optional.of(node), mock(LockServices.class, RETURNS_DEEP_STUBS));
         locks.onStarted();
