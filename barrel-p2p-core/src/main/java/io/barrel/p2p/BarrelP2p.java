@@ -14,7 +14,9 @@ import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.InternalSubscriber;
 import io.barrel.p2p.internal.client.lock.Locks;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.StartStatus;
 import io.barrel.p2p.internal.runtime.Capabilities;
 import io.barrel.p2p.internal.runtime.NameCheck;
 import io.barrel.p2p.internal.runtime.NodeLifecycle;
@@ -23,7 +25,7 @@ import io.barrel.p2p.internal.runtime.engine.NodeContext;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
-import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
+import io.barrel.p2p.internal.runtime.join.ReadyPodMonitor;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
@@ -278,13 +280,40 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * The monitor that makes a new node wait for its peers while another instance serves; empty if there is none.
+     * The monitor of the DNS name for the ready pods; empty if there is none.
      *
      * @hidden
      */
     @InternalApi
-    public Optional<BootstrapMonitor> bootstrap() {
-        return lifecycle.running().flatMap(NodeEngine::bootstrap);
+    public Optional<ReadyPodMonitor> readyPods() {
+        return lifecycle.running().flatMap(NodeEngine::readyPods);
+    }
+
+    /**
+     * How far the node is with its start.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public StartStatus startStatus() {
+        return lifecycle.running().map(NodeEngine::startStatus).orElse(StartStatus.STARTING);
+    }
+
+    /**
+     * Declares whether the application uses maps, reminders or jobs, in place of what its calls suggest.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public void usesData(boolean uses) {
+        shared.dataUse.set(uses ? DataUse.USED : DataUse.NONE);
+    }
+
+    private <T> T used(T capability) {
+        if (shared.dataUse.get() == DataUse.UNKNOWN) {
+            shared.dataUse.compareAndSet(DataUse.UNKNOWN, DataUse.USED);
+        }
+        return capability;
     }
 
     /**
@@ -304,7 +333,7 @@ public final class BarrelP2p implements AutoCloseable {
 
     /** Scheduled jobs, each run on one node. The same instance across restarts; jobs stay. */
     public Schedules schedules() {
-        return capabilities.schedules;
+        return used(capabilities.schedules);
     }
 
     /**
@@ -312,12 +341,12 @@ public final class BarrelP2p implements AutoCloseable {
      * stay.
      */
     public Reminders reminders() {
-        return capabilities.reminders;
+        return used(capabilities.reminders);
     }
 
     /** Replicated maps, which every node holds and may write. The same instance across restarts; listeners stay. */
     public ReplicatedMaps maps() {
-        return capabilities.maps;
+        return used(capabilities.maps);
     }
 
     /** Whether this node can write jobs, reminders and maps to its disk. The same instance across restarts. */

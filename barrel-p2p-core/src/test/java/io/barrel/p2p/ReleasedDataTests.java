@@ -13,10 +13,11 @@ import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.io.disk.MembersFile;
 import io.barrel.p2p.internal.io.storage.EntryStore;
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
-import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.revocation.Revocation;
@@ -40,8 +41,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -471,23 +470,15 @@ class ReleasedDataTests {
                     .hasValue(nextKey);
         }
 
+        /** Its {@code node.served} is empty, so it names no members. */
         @Test
-        void nodeThatHasServedWaitsSecondsInsteadOfTheBootstrapTimeout() throws IOException {
-            BootstrapConfig noneServes = new BootstrapConfig(
-                    "ready", Duration.ofHours(5), name -> name.equals("ready") ? Set.of() : Set.of(name));
-            try (DatagramSocket silentPeer = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-                BarrelP2p pod = launch(
-                        POD,
-                        new WallClockRuntime(nextDay),
-                        withCookie()
-                                .contactNodes(List.of("dns:localhost:" + silentPeer.getLocalPort()))
-                                .with(noneServes));
+        void podThatHasServedRecordsItsMembers() {
+            BarrelP2p pod = startSynchronized(POD);
+            MembersFile file = new MembersFile(pod.node().orElseThrow().dataDir());
 
-                await().atMost(AWAIT_TIMEOUT)
-                        .untilAsserted(() -> assertThat(
-                                        pod.bootstrap().orElseThrow().obstacle())
-                                .hasValueSatisfying(wait -> assertThat(wait).containsPattern("within \\d+ s")));
-            }
+            await().atMost(AWAIT_TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(file.read().map(LastMembers::names)).hasValue(List.of(POD)));
         }
 
         /** The node wrote one value, was reset with its database, and wrote another. */

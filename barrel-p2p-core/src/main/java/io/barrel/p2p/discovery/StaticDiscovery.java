@@ -15,6 +15,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ public final class StaticDiscovery extends GradualDiscovery {
 
     /** The contacts that need DNS. The look-up writes the list, and any thread reads it. */
     private volatile List<ContactSpec> names = List.of();
+
+    private volatile @Nullable Contact first;
 
     /** A backend for those contacts. */
     public StaticDiscovery(List<? extends ContactSpec> contacts) {
@@ -109,6 +112,9 @@ public final class StaticDiscovery extends GradualDiscovery {
             // One write, because other threads call hasDnsNames while the file is read.
             names = all.stream().filter(ContactSpec.Dns.class::isInstance).toList();
         }
+        first = all.isEmpty() || all.get(0) instanceof ContactSpec.Dns
+                ? null
+                : resolver.resolve(all.subList(0, 1)).get(0);
         resolver.resolve(
                 all.stream().filter(spec -> !(spec instanceof ContactSpec.Dns)).toList(), found);
     }
@@ -132,6 +138,16 @@ public final class StaticDiscovery extends GradualDiscovery {
     @InternalApi
     public boolean hasDnsNames() {
         return !names.isEmpty();
+    }
+
+    /**
+     * The contact that the last look-up found first in the list; empty if that is a DNS name.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Optional<Contact> first() {
+        return Optional.ofNullable(first);
     }
 
     /**

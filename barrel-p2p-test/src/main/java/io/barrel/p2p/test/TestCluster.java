@@ -140,7 +140,8 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         BarrelP2pConfig.Builder config = BarrelP2pConfig.builder()
                 .nodeName(name)
                 .dataDir(directories.of(name))
-                .contactNodes(contacts);
+                // A node that lists only itself would first listen for members.
+                .contactNodes(contacts.equals(List.of(host.address().toString())) ? List.of() : contacts);
         settings.configure(config, index);
         host.configure(config);
         return new TestNode(name, BarrelP2p.create(config.build(), host), host, log);

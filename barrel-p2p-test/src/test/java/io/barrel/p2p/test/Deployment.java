@@ -82,6 +82,10 @@ final class Deployment implements SimProtocols.Listener {
         protocols.dataBytes(bytes);
     }
 
+    void applyStartRule() {
+        protocols.applyStartRule();
+    }
+
     List<DeployedNode> nodes(Predicate<DeployedNode> which) {
         return nodes.stream().filter(which).toList();
     }

@@ -3,7 +3,9 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.node.StorageEffects;
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
@@ -14,6 +16,7 @@ import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.test.internal.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -36,6 +39,7 @@ final class SimDisk implements StorageEffects {
     private Consumer<EntryChange> observer = change -> {};
     private final List<ReplicaEntry> setAside = new ArrayList<>();
     private double failures;
+    private Optional<LastMembers> members = Optional.empty();
 
     SimDisk(SimNetwork network, SimNode node) {
         this.network = network;
@@ -56,6 +60,11 @@ final class SimDisk implements StorageEffects {
     /** Replaces the disk with an empty one. The node must be down. */
     void wipe() {
         store.lose();
+        forgetMembers();
+    }
+
+    Optional<LastMembers> members() {
+        return members;
     }
 
     /** Gives a new process what was written. The rest went with the former one. */
@@ -105,6 +114,21 @@ final class SimDisk implements StorageEffects {
     public void onHandedOver(HandOverResult result) {
         network.onHandedOver(node);
         network.listener().handedOver(node.index(), result);
+    }
+
+    @Override
+    public void saveMembers(LastMembers latest) {
+        members = Optional.of(latest);
+    }
+
+    @Override
+    public void forgetMembers() {
+        members = Optional.empty();
+    }
+
+    @Override
+    public void onBootstrapTimeout(StartWait given) {
+        // Simulated nodes have no log.
     }
 
     @Override

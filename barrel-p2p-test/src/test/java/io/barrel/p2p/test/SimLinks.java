@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.node.SeedResults;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
@@ -9,7 +10,9 @@ import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * The links of all nodes: how they are dialled, carry messages, are lost, become idle and end. The two ends notice a
@@ -164,12 +167,21 @@ final class SimLinks {
     }
 
     private NodeInput.ContactsTried failureOf(SimNode node, List<SimNode> contacts, ContactSearchResult ifNone) {
-        long refusals = contacts.stream()
-                .filter(contact ->
-                        contact.isResponsive() && paths.canConnect(node, contact) && clocksDiffer(node, contact))
-                .count();
+        Map<Boolean, List<String>> refusing = contacts.stream()
+                .collect(Collectors.partitioningBy(
+                        contact -> contact.isResponsive()
+                                && paths.canConnect(node, contact)
+                                && clocksDiffer(node, contact),
+                        Collectors.mapping(contact -> contact.id().value(), Collectors.toList())));
         return new NodeInput.ContactsTried(
-                contacts.isEmpty() ? ifNone : ContactSearchResult.UNANSWERED, (int) refusals);
+                contacts.isEmpty() ? ifNone : ContactSearchResult.UNANSWERED,
+                refusing.get(true).size(),
+                new SeedResults(
+                        refusing.get(false),
+                        refusing.get(true),
+                        !network.contactsOf(node).isEmpty(),
+                        false,
+                        false));
     }
 
     private void joinThrough(SimNode node, SimNode contact, boolean requested) {

@@ -2,9 +2,11 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.node.NodeOverlay;
 import io.barrel.p2p.internal.node.NodePorts;
+import io.barrel.p2p.internal.node.StartConditions;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
@@ -24,6 +26,7 @@ final class SimMachines {
     private final @Nullable SimSettings settings;
     private Map<NodeId, ReplicaEntry> fullRoster = Map.of();
     private long dataBytes = Long.MAX_VALUE;
+    private StartConditions.Exemption exemption = StartConditions.Exemption.FROM_RULE;
 
     /** Creates only HyParView if there are no settings for the other protocols. */
     SimMachines(SimNetwork network, SimLinks links, HyParViewConfig config, @Nullable SimSettings settings) {
@@ -39,6 +42,10 @@ final class SimMachines {
 
     void dataBytes(long bytes) {
         dataBytes = bytes;
+    }
+
+    void applyStartRule() {
+        exemption = StartConditions.Exemption.NONE;
     }
 
     /** Gives a node the machine of a new incarnation, which remembers nothing. */
@@ -68,7 +75,8 @@ final class SimMachines {
                 () -> network.wall(node),
                 node.random(),
                 node.protocolRandom(),
-                new NodeMemory(Long.MAX_VALUE, dataBytes));
+                new NodeMemory(Long.MAX_VALUE, dataBytes),
+                new StartConditions(network.disk(node).members(), exemption, false, () -> DataUse.USED));
         NodeMachine machine = new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, driver);
         if (fullStack.prefilledRosters()) {
             machine.roster().install(fullRoster(fullStack));

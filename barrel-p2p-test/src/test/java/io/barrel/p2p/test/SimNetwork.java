@@ -92,6 +92,10 @@ final class SimNetwork {
         return others;
     }
 
+    void applyStartRule() {
+        machines.applyStartRule();
+    }
+
     /** Whether the host of a crashed node reports its port as closed. */
     void icmp(boolean on) {
         icmp = on;

@@ -167,6 +167,11 @@ public final class SimProtocols {
         network.dataBytes(bytes);
     }
 
+    /** The nodes that start from now on wait for those that may have newer data. By default they are exempt. */
+    void applyStartRule() {
+        network.applyStartRule();
+    }
+
     /** Gives a node contacts of its own, in place of those of the cluster. */
     void contacts(int node, List<Integer> contacts) {
         network.node(node).contacts(contacts.stream().map(network::node).toList());

@@ -26,6 +26,8 @@ record Violation(Kind kind, String detail) {
         /** A node reported that it is synchronized, and lacked what it could have had. */
         SYNCHRONIZED_EARLY,
         NEVER_SYNCHRONIZED,
+        /** A start went on without any of the nodes that stopped last, or still waited with all of them. */
+        WRONG_START,
         NEVER_STOPPED,
         /** A node set entries aside outside of the one case in which it may. */
         SET_ASIDE,

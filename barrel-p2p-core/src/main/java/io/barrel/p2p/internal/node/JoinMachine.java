@@ -28,7 +28,7 @@ final class JoinMachine {
     private final Consumer<JoinStatus> listener;
     private JoinStatus status = JoinStatus.SEARCHING;
     private volatile NodeInput.RegistryRead registry = NodeInput.RegistryRead.NOTHING;
-    private NodeInput.Bootstrapping bootstrap = NodeInput.Bootstrapping.OVER;
+    private boolean outlastsRefusals;
     private volatile boolean isRefused;
     private boolean hasNeighbours;
     private boolean contactsRefuse;
@@ -64,9 +64,8 @@ final class JoinMachine {
         return registry.defersWork();
     }
 
-    /** As {@link NodeInput.Bootstrapping#waiting}. */
-    boolean isBootstrapping() {
-        return bootstrap.waiting();
+    boolean servesFromTables() {
+        return status == JoinStatus.UNVERIFIED;
     }
 
     /**
@@ -96,9 +95,12 @@ final class JoinMachine {
         review(now);
     }
 
-    void onBootstrapping(NodeInput.Bootstrapping facts, long now) {
-        bootstrap = facts;
-        review(now);
+    /** Takes whether the {@link StartRule} lets the node start although its contacts refuse it. */
+    void onStartReviewed(boolean mayIgnoreRefusals, long now) {
+        if (outlastsRefusals != mayIgnoreRefusals) {
+            outlastsRefusals = mayIgnoreRefusals;
+            review(now);
+        }
     }
 
     /**
@@ -134,7 +136,7 @@ final class JoinMachine {
             return JoinStatus.ACCEPTED;
         } else if (state == RegistryState.DATABASE_UNAVAILABLE || state == RegistryState.MEMBER_WITHOUT_DATABASE) {
             return JoinStatus.AWAITING_DATABASE;
-        } else if (state == RegistryState.EXCLUDED || (contactsRefuse && !bootstrap.outlastsRefusals())) {
+        } else if (state == RegistryState.EXCLUDED || (contactsRefuse && !outlastsRefusals)) {
             return JoinStatus.REFUSED;
         } else if (state == RegistryState.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
             return JoinStatus.AWAITING_OWNER;

@@ -68,6 +68,8 @@ final class MembershipLifecycle {
             leaveProtocol.end();
             gossip.begin();
             roster.enqueue(RosterReplica::start);
+            states.start.onStarted();
+            states.recorder.onJoining();
             states.sync(new SyncInput.Started(), context.now);
         }
         overlay.handle(input);
@@ -89,6 +91,7 @@ final class MembershipLifecycle {
     /** Remembers the members for the hand-over, and has the replicated states write their last entries. */
     private void stopStates() {
         joined = false;
+        states.recorder.onLeaving();
         handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
         states.sync(new SyncInput.Left(), context.now);
         gossip.tree().onLeaving(context.now);

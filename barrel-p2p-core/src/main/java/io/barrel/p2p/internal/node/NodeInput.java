@@ -109,7 +109,7 @@ public sealed interface NodeInput extends ProtocolInput {
      *
      * @param refusals how many of them have refused this node, or were refused by it
      */
-    record ContactsTried(ContactSearchResult result, int refusals) implements NodeInput {}
+    record ContactsTried(ContactSearchResult result, int refusals, SeedResults seeds) implements NodeInput {}
 
     /**
      * What the registry of the node and its failed handshakes show.
@@ -125,17 +125,17 @@ public sealed interface NodeInput extends ProtocolInput {
     }
 
     /**
-     * The progress of a starting node that waits for its peers only while another instance serves.
+     * DNS has answered which pods are ready.
      *
-     * @param waiting whether the node has not been ready yet, or may still take that back
-     * @param outlastsRefusals whether the node may ignore refusals, because it has served before and no other instance
-     *     serves at present
+     * @param areTablesCurrent false if another pod may have been ready since this node last read the database
      */
-    record Bootstrapping(boolean waiting, boolean outlastsRefusals) implements NodeInput {
+    record PodsListed(ReadyPods pods, boolean areTablesCurrent) implements NodeInput {}
 
-        /** The input of a node that has been ready, or whose readiness does not depend on other instances. */
-        public static final Bootstrapping OVER = new Bootstrapping(false, false);
-    }
+    /** A node of that name has dialled this one, and the authentication has failed. */
+    record DialRefused(NodeId caller) implements NodeInput {}
+
+    /** The application is about to make this node leave for good, and not as a part of its stop. */
+    record Departing() implements NodeInput {}
 
     /**
      * A member knows a later start of this node. This process gives up its seats until {@link Displaced} says that it

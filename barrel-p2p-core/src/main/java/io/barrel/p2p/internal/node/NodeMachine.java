@@ -161,6 +161,11 @@ public final class NodeMachine {
         return context.join.isRefused();
     }
 
+    /** How far this node is with its start. Any thread. */
+    public StartStatus startStatus() {
+        return states.start.status();
+    }
+
     /** As {@link NodeInput.RegistryRead#defersWork}. Any thread. */
     public boolean defersWork() {
         return context.join.defersWork();
@@ -307,8 +312,12 @@ public final class NodeMachine {
             states.onContactsTried(tried, roster().view().count(MemberStatus.ALIVE));
         } else if (input instanceof NodeInput.RegistryRead facts) {
             states.onRegistryRead(facts);
-        } else if (input instanceof NodeInput.Bootstrapping facts) {
-            context.join.onBootstrapping(facts, context.now);
+        } else if (input instanceof NodeInput.PodsListed listed) {
+            states.start.onReadyPods(listed);
+        } else if (input instanceof NodeInput.DialRefused refused) {
+            states.start.onDialRefused(refused.caller());
+        } else if (input instanceof NodeInput.Departing) {
+            states.recorder.onDeparting();
         } else if (input instanceof NodeInput.StepAside aside) {
             states.enqueue(ClaimReplica.NAME, new StateInput.Leaving(), context.now);
             roster.enqueue(replica -> replica.onHigherIncarnation(aside.incarnation() - 1));
@@ -494,6 +503,9 @@ public final class NodeMachine {
             states.onMemberDead(roster().liveness(down.node()));
         } else if (event instanceof MemberUp up) {
             steps.add(() -> offerToOverlay(up.node()));
+        }
+        if (event instanceof MemberUp || event instanceof MemberDown) {
+            steps.add(states.recorder::onMembersChanged);
         }
         NodeId member = event.subject();
         if (member != null) {

@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
  * @param membershipRandom randomness of HyParView
  * @param random randomness of everything else; makes ids of broadcasts, which must not be predictable
  * @param memory for messages
+ * @param start what decides whether the node may start without its cluster
  */
 public record NodePorts(
         Proximity proximity,
@@ -27,4 +28,5 @@ public record NodePorts(
         LongSupplier wallMillis,
         RandomGenerator membershipRandom,
         RandomGenerator random,
-        NodeMemory memory) {}
+        NodeMemory memory,
+        StartConditions start) {}

@@ -79,6 +79,9 @@ final class ReplicatedStates {
     private final AbsentMembers absent = new AbsentMembers();
     private final NodeClock clock;
 
+    final StartMachine start;
+    final MemberRecorder recorder;
+
     /** Writes that wait until the time is known. The limit on pending commands bounds them. */
     private final List<StateCommand> deferred = new ArrayList<>();
 
@@ -118,6 +121,8 @@ final class ReplicatedStates {
         NodeId self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
         this.members = roster.view()::countPresent;
+        this.start = new StartMachine(context, roster.view(), durable, clock::millis);
+        this.recorder = new MemberRecorder(context, start, roster.view(), clock::millis);
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), outputsOf(RevocationReplica.NAME)));
@@ -134,6 +139,7 @@ final class ReplicatedStates {
                     settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
                     context.join::defersWork,
                     context.join::holdsSynchronization,
+                    start::holdsWork,
                     this::isStarting,
                     clock.pauses(),
                     context.load::busyUntil);
@@ -149,7 +155,7 @@ final class ReplicatedStates {
                     hasNeighbours,
                     () -> peerCount() > 0,
                     context.join::holdsSynchronization,
-                    context.join::isBootstrapping,
+                    start,
                     node -> roster.view()
                             .member(node)
                             .filter(member -> member.status() == MemberStatus.ALIVE)
@@ -233,6 +239,7 @@ final class ReplicatedStates {
 
     /** Notifies the states that wait for other nodes at the start. */
     void onContactsTried(NodeInput.ContactsTried tried, int members) {
+        start.onSeeds(tried.seeds());
         SyncInput input = new SyncInput.ContactsTried(
                 context.join.onContactsTried(tried, hasNeighbours.getAsBoolean(), members, context.now));
         sync(input, context.now);
@@ -246,10 +253,12 @@ final class ReplicatedStates {
         context.join.onRegistryRead(facts, context.now);
     }
 
-    /** Tells the {@link JoinMachine} how far the synchronization is. */
+    /** Tells the machines of the start how far the synchronization is. */
     void reviewJoin() {
         boolean copying = durable.stream().anyMatch(state -> state.sync().expectedEntries() > 0);
         context.join.onProgress(!isStarting(), copying, hasNeighbours.getAsBoolean(), context.now);
+        start.review();
+        recorder.review();
     }
 
     /** Tracks who may miss removals, and whose clock counts. The member is null if the roster has dropped it. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.node;
 
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
@@ -24,6 +25,15 @@ public interface StorageEffects {
     void onSyncNotice(String stateName, SyncNotice notice);
 
     void onHandedOver(HandOverResult result);
+
+    /** Replaces the record of members on disk. */
+    void saveMembers(LastMembers members);
+
+    /** Deletes that record. */
+    void forgetMembers();
+
+    /** The node has given up that wait, and starts with the data that it has. */
+    void onBootstrapTimeout(StartWait given);
 
     /** Applies an output of a state to the shared store. Called only if the node has one. */
     void applyToSharedStore(String stateName, SharedStoreOutput output);

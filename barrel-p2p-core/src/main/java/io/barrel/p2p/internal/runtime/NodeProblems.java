@@ -3,9 +3,12 @@ package io.barrel.p2p.internal.runtime;
 import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
 import io.barrel.p2p.internal.runtime.engine.NodeEngine;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
@@ -41,6 +44,7 @@ final class NodeProblems {
         whileRunning(Duration.ZERO, this::cannotSynchronize);
         whileRunning(STARTUP_GRACE, this::stillSynchronizing);
         whileRunning(Duration.ZERO, engine -> publicCookie());
+        whileRunning(Duration.ZERO, engine -> forceStart());
         whileRunning(Duration.ZERO, this::archivedCodec);
         whileRunning(STARTUP_GRACE, engine -> isLast(engine) ? Stream.empty() : engine.discoveryProblems());
     }
@@ -146,11 +150,14 @@ final class NodeProblems {
     /** A node passes through this after each start and each pause. */
     private Stream<Problem> stillSynchronizing(NodeEngine engine) {
         SyncStatus sync = lifecycle.capabilities.synchronization.status();
-        if (!isPending(sync)
-                || engine.joinStatus() == JoinStatus.REFUSED
-                || isUnverified(engine)
-                || engine.awaitsFormerMembers()) {
+        if (!isPending(sync) || engine.joinStatus() == JoinStatus.REFUSED || isUnverified(engine)) {
             return Stream.empty();
+        }
+        StartWait wait = engine.startStatus().awaited();
+        if (wait != null && !sync.hasBeenSynchronized() && wait.reason() != StartWait.Reason.SEARCHING) {
+            return shared.dataUse.get() == DataUse.USED
+                    ? Stream.of(ProblemCode.NOT_SYNCHRONIZED.warning(null, wait.cause(), wait.fix()))
+                    : Stream.empty();
         }
         return sync.state() == SyncState.WAITING
                 ? notSynchronized("no peer has answered", checkNetwork(engine))
@@ -166,6 +173,15 @@ final class NodeProblems {
     private static Stream<Problem> notSynchronized(String why, String fix) {
         return Stream.of(ProblemCode.NOT_SYNCHRONIZED.warning(
                 null, "This node fires no reminders and starts no jobs until it is synchronized: " + why + ".", fix));
+    }
+
+    private Stream<Problem> forceStart() {
+        return shared.options(StartConfig.class).filter(StartConfig::forceStart).stream()
+                .map(config -> ProblemCode.FORCE_START.warning(
+                        null,
+                        "barrel.p2p.force-start is set, so each start goes on with this node's own data, even if other"
+                                + " nodes have newer data.",
+                        "Remove the property as soon as the cluster runs."));
     }
 
     private Stream<Problem> publicCookie() {

@@ -59,7 +59,8 @@ class JoinMachineTests {
     @ParameterizedTest
     @CsvSource({"1, 1, UNOPPOSED", "2, 2, REFUSED", "2, 3, UNOPPOSED", "3, 3, REFUSED"})
     void nodeWithNeighboursIsRefusedOnlyIfOutnumbered(int refusals, int members, JoinStatus status) {
-        machine.onContactsTried(new NodeInput.ContactsTried(UNANSWERED, refusals), true, members, now);
+        machine.onContactsTried(
+                new NodeInput.ContactsTried(UNANSWERED, refusals, SeedResults.NONE), true, members, now);
 
         assertThat(status()).isEqualTo(status);
     }
@@ -76,7 +77,7 @@ class JoinMachineTests {
     @Test
     void nodeThatHasServedOutlastsRefusalsButNotAnExclusion() {
         tried(1);
-        machine.onBootstrapping(new NodeInput.Bootstrapping(true, true), now);
+        machine.onStartReviewed(true, now);
         read(RegistryState.EXCLUDED);
 
         assertThat(changes).containsExactly(REFUSED, UNOPPOSED, REFUSED);
@@ -128,7 +129,10 @@ class JoinMachineTests {
 
     private ContactSearchResult tried(int refusals) {
         return machine.onContactsTried(
-                new NodeInput.ContactsTried(refusals == 0 ? ALONE : UNANSWERED, refusals), false, 1, now);
+                new NodeInput.ContactsTried(refusals == 0 ? ALONE : UNANSWERED, refusals, SeedResults.NONE),
+                false,
+                1,
+                now);
     }
 
     private void read(RegistryState state) {

@@ -110,7 +110,7 @@ final class LinkedMachines {
         }
         if (others.isEmpty()) {
             added.handle(new NodeInput.OfMembership(new MembershipInput.NoContact()));
-            added.handle(new NodeInput.ContactsTried(ContactSearchResult.ALONE, 0));
+            added.handle(new NodeInput.ContactsTried(ContactSearchResult.ALONE, 0, SeedResults.NONE));
         }
         run(2_000);
         return added;

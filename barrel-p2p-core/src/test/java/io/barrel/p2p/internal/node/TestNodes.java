@@ -15,6 +15,7 @@ import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -88,7 +89,8 @@ final class TestNodes {
                 wall,
                 random,
                 random,
-                new NodeMemory(Long.MAX_VALUE, Long.MAX_VALUE));
+                new NodeMemory(Long.MAX_VALUE, Long.MAX_VALUE),
+                new StartConditions(Optional.empty(), StartConditions.Exemption.FROM_RULE, false, () -> DataUse.USED));
         return new NodeMachine(settings, ports, RecordingDriver.create(outputs));
     }
 

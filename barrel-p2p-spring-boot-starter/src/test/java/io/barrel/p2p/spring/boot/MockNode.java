@@ -21,6 +21,7 @@ import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.io.link.LinkPath;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.StartStatus;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.messaging.Message;
@@ -153,6 +154,7 @@ public final class MockNode {
     private void stub() {
         given(node.problems()).willReturn(problems);
         given(node.isRefused()).willAnswer(call -> attempts.refused() > 0);
+        given(node.startStatus()).willReturn(StartStatus.STARTING);
         given(node.joinStatus())
                 .willAnswer(call -> attempts.refused() > 0 && departedPeers == 0 && state != NodeState.ISOLATED
                         ? JoinStatus.REFUSED

@@ -30,6 +30,7 @@ public enum ProblemCode {
 
     // Configuration
     CONFIGURATION_IGNORED("node"),
+    FORCE_START("node"),
     GUARANTEE_WEAKENED("node"),
     CODEC_ARCHIVED("node"),
     NAME_CONFLICT("scope"),

@@ -173,6 +173,15 @@ public final class DiscoveryChain {
                 || (backend instanceof StaticDiscovery list && !list.hasDnsNames());
     }
 
+    /** The first contact of the first static list, as of the last look-up; empty if that is a DNS name. */
+    public Optional<Contact> firstStaticSeed() {
+        return backends.stream()
+                .map(SerializedBackend::backend)
+                .filter(StaticDiscovery.class::isInstance)
+                .findFirst()
+                .flatMap(list -> ((StaticDiscovery) list).first());
+    }
+
     /** What DNS and the backends of the application list now. One that fails lists nothing. */
     public List<Contact> dnsContacts() {
         List<Contact> found = new ArrayList<>();
@@ -205,7 +214,8 @@ public final class DiscoveryChain {
                 .findFirst();
     }
 
-    private boolean hasDirectoryOutside(Path dataDir) {
+    /** Whether nodes find each other through a directory that they share. */
+    public boolean hasDirectoryOutside(Path dataDir) {
         return backends.stream()
                 .anyMatch(
                         serialized -> serialized.backend() instanceof FileDiscovery files && !files.isWithin(dataDir));

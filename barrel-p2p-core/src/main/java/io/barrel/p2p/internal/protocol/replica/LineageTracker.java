@@ -115,21 +115,22 @@ final class LineageTracker {
             return false;
         }
         long changedAt = table.rules().changedAt(entry);
-        // Others' entries may be from during the downtime: they waited in a buffer, or came before a second one.
-        return isOwn(entry)
-                ? history.isInDoubt(changedAt, true)
-                : !history.isAfterDowntime(changedAt)
-                        && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
+        // An entry may be from during the downtime: it waited in a buffer, or came before a second one.
+        return !history.isAfterDowntime(changedAt)
+                && changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon())
+                && (!isOwn(entry) || history.isConfirmed(changedAt));
     }
 
     /** Sets aside the entries that this stale copy has and the other copy lacks. Returns how many. */
     int setAside(Collection<ReplicaEntry> inDoubt, ReplicaSummary other) {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;
-        history.raiseHorizon(other.horizon());
         table.retention().onLateRemovalsPassedOn();
         reportUnconfirmed();
         history.onSyncCompleted(other);
+        if (history.raiseHorizon(other.horizon())) {
+            history.save();
+        }
         return dropped;
     }
 

@@ -142,6 +142,17 @@ final class NeighbourSyncTable {
         return all.values().stream().anyMatch(neighbour -> neighbour.reported && neighbour.distance() == 0);
     }
 
+    boolean isAnyInService() {
+        return all.values().stream().anyMatch(neighbour -> neighbour.state != null && neighbour.state.isInService());
+    }
+
+    /** Whether each neighbour has reported a record of members that is at least as late. */
+    boolean allHave(LastMembers members) {
+        return all.values().stream()
+                .allMatch(neighbour ->
+                        neighbour.state != null && neighbour.state.members().at() >= members.at());
+    }
+
     /** Whether each neighbour has reported that it is not synchronized. */
     boolean isNoneSynchronized() {
         return all.values().stream().allMatch(neighbour -> neighbour.reported && neighbour.distance() != 0);

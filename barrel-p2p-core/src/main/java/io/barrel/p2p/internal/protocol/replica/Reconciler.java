@@ -34,7 +34,7 @@ final class Reconciler {
         /** The copy has all that the store had. */
         void onReconciled(boolean hadCheckpoint);
 
-        /** As {@link ReplicaSummary#provisional}. */
+        /** As {@link StartPort#awaitsReadyPods}, until the copy has synchronized with a member in service. */
         boolean isProvisional();
     }
 

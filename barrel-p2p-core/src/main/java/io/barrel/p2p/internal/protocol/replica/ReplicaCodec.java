@@ -20,6 +20,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Range;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,11 @@ public final class ReplicaCodec {
                 .setWithArchive(state.withArchive())
                 .setProposal(state.proposal())
                 .setMetAt(state.metAt())
-                .setProvisional(state.provisional());
+                .setProvisional(state.provisional())
+                .setOutdatedSince(state.outdatedSince())
+                .setMembersAt(state.members().at())
+                .addAllMembers(
+                        state.members().names().stream().map(NodeId::value).toList());
     }
 
     private static ReplicaProto.Compare.Builder encode(Compare compare) {
@@ -201,6 +206,7 @@ public final class ReplicaCodec {
     }
 
     private static ReplicaSummary decode(ReplicaProto.CopyState from) {
+        Bounds.atMost("recorded members", from.getMembersCount(), LastMembers.MAX_NAMES);
         return new ReplicaSummary(
                 from.getLineage(),
                 from.getLineageSince(),
@@ -211,7 +217,11 @@ public final class ReplicaCodec {
                 from.getWithArchive(),
                 from.getProposal(),
                 from.getMetAt(),
-                from.getProvisional());
+                from.getProvisional(),
+                from.getOutdatedSince(),
+                new LastMembers(
+                        from.getMembersAt(),
+                        from.getMembersList().stream().map(NodeId::of).toList()));
     }
 
     private static Receipt receipt(ReplicaProto.Flushed from) {

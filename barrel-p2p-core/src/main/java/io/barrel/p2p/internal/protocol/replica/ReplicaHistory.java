@@ -33,7 +33,7 @@ final class ReplicaHistory {
     /** The lineage that this copy would begin; 0 if none is drawn. Nodes that start together agree on the least. */
     private long proposal;
 
-    /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if none. */
+    /** When the first downtime or pause began that no peer has cleared; 0 if there is none. */
     private long downSince;
 
     /** Whether that downtime was long. On disk, a short one has a negative time, which release 4 takes for none. */
@@ -41,6 +41,12 @@ final class ReplicaHistory {
 
     /** When the last long downtime ended, if this process has seen that; otherwise 0. */
     private long downUntil;
+
+    /** Whether all nodes that may have run during that downtime were present when this copy was synchronized. */
+    private boolean hadAllMembers;
+
+    /** Whether a sync session with a synchronized peer has completed since the last downtime. */
+    private boolean compared;
 
     /** A synchronized peer got all that this copy had at that time. */
     private long confirmedAt;
@@ -130,6 +136,8 @@ final class ReplicaHistory {
             wasLong = isLong;
         }
         downUntil = isLong ? wallMillis.getAsLong() : downUntil;
+        hadAllMembers &= !isLong;
+        compared = false;
         save();
     }
 
@@ -152,8 +160,12 @@ final class ReplicaHistory {
 
     /** Whether an entry of a stale copy may have been removed during the downtime. */
     boolean isInDoubt(long changedAt, boolean writtenLocally) {
-        boolean unconfirmed = writtenLocally && changedAt >= confirmedAt;
-        return changedAt != 0 && changedAt <= downSince && !unconfirmed;
+        return changedAt != 0 && changedAt <= downSince && (!writtenLocally || isConfirmed(changedAt));
+    }
+
+    /** Whether another copy has got what this node wrote at that time. */
+    boolean isConfirmed(long changedAt) {
+        return changedAt != 0 && changedAt < confirmedAt;
     }
 
     /** Whether an entry of that time is from after the downtime. */
@@ -161,19 +173,39 @@ final class ReplicaHistory {
         return changedAt > Math.max(downSince, downUntil);
     }
 
-    /** A sync session has completed, so this copy has the removals of another, whose summary may be unknown. */
+    /**
+     * A sync session has completed, so this copy has the removals of another, whose summary may be unknown. Only a copy
+     * of the same origin that ran during a long downtime clears it. One that was down too shortens it to its own.
+     */
     void onSyncCompleted(@Nullable ReplicaSummary peer) {
         if (!wasLong && peer != null && mayHaveMissedRemovalsOf(peer)) {
             outputs.accept(new SyncOutput.Report(new SyncNotice.MergedDespiteHorizon(downSince, peer.horizon())));
         }
-        if (downSince != 0) {
+        long before = downSince;
+        if (peer == null || outdatedSince() == 0) {
             downSince = 0;
+        } else if (peer.lineage() != 0 && !isForeign(peer)) {
+            downSince = peer.outdatedSince() == 0 ? 0 : Math.max(downSince, peer.outdatedSince());
+        }
+        compared = true;
+        if (downSince != before) {
             save();
         }
     }
 
-    boolean hasDowntime() {
-        return downSince != 0;
+    /** This copy has what all recorded members have, so nobody else has run during its downtime. */
+    void onAllMembersCopied() {
+        hadAllMembers = true;
+    }
+
+    /** As {@link ReplicaSummary#outdatedSince}. */
+    long outdatedSince() {
+        return wasLong && !hadAllMembers && horizon <= downSince ? downSince : 0;
+    }
+
+    /** Whether a downtime is on record, and no synchronized peer has been asked since. */
+    boolean hasUncheckedDowntime() {
+        return downSince != 0 && !compared;
     }
 
     /** This node has written a value. No earlier confirmation covers it, even if the clock was set back. */
@@ -198,11 +230,19 @@ final class ReplicaHistory {
         }
     }
 
-    /** This copy has all that a peer has. Of two lineages the older one continues. */
+    /**
+     * This copy has all that a peer has. Of two lineages the older one continues. A new copy is as outdated as the one
+     * that it was made from.
+     */
     void inherit(ReplicaSummary peer) {
         boolean older =
                 peer.lineageSince() < lineageSince || (peer.lineageSince() == lineageSince && peer.lineage() < lineage);
         if (peer.lineage() != 0 && peer.lineage() != lineage && (lineage == 0 || older)) {
+            if (lineage == 0 || isForeign(peer)) {
+                downSince = lineage == 0 ? peer.outdatedSince() : 0;
+                wasLong = downSince != 0;
+                hadAllMembers = false;
+            }
             lineage = peer.lineage();
             lineageSince = peer.lineageSince();
             raiseHorizon(peer.horizon());
@@ -224,7 +264,7 @@ final class ReplicaHistory {
      * the same origin, unless it needs its own to be found stale.
      */
     void fork(RandomGenerator random) {
-        if (lineage != 0 && !(wasLong && hasDowntime())) {
+        if (lineage != 0 && !(wasLong && downSince != 0)) {
             lineage ^= (long) (random.nextInt() | 1) << Integer.SIZE;
             lineageSince = wallMillis.getAsLong();
             downSince = 0;

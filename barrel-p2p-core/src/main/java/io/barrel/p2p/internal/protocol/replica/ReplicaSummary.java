@@ -13,7 +13,10 @@ package io.barrel.p2p.internal.protocol.replica;
  * @param withArchive whether the sync session includes {@linkplain ReplicaEntry#isArchived archived} entries
  * @param proposal without a lineage: the one that it would begin; otherwise 0
  * @param metAt when two lineages met that are still merging; 0 if none are
- * @param provisional whether its node has never been ready, nor synchronized with the copy of one that has
+ * @param provisional whether its node is not in service yet, so that its copy ends no other node's wait
+ * @param outdatedSince when a long downtime began that no peer has cleared; 0 if there is none
+ * @param members the latest record of members, while the copy is provisional or outdated. The names are left out if
+ *     all neighbours have them
  */
 public record ReplicaSummary(
         long lineage,
@@ -25,7 +28,9 @@ public record ReplicaSummary(
         boolean withArchive,
         long proposal,
         long metAt,
-        boolean provisional) {
+        boolean provisional,
+        long outdatedSince,
+        LastMembers members) {
 
     /** The distance of a node that expects no entries from anywhere. More hops than an overlay of 1,000 nodes has. */
     public static final int FAR = 8;
@@ -35,6 +40,7 @@ public record ReplicaSummary(
         lineageSince = ReplicaFrame.sanitizeTime(lineageSince);
         horizon = ReplicaFrame.sanitizeTime(horizon);
         metAt = ReplicaFrame.sanitizeTime(metAt);
+        outdatedSince = ReplicaFrame.sanitizeTime(outdatedSince);
         distance = distance < 0 || distance > FAR ? FAR : distance;
         entries = Math.max(0, entries);
     }
@@ -48,11 +54,16 @@ public record ReplicaSummary(
             boolean full,
             int entries,
             boolean withArchive) {
-        this(lineage, lineageSince, horizon, distance, full, entries, withArchive, 0, 0, false);
+        this(lineage, lineageSince, horizon, distance, full, entries, withArchive, 0, 0, false, 0, LastMembers.UNKNOWN);
     }
 
     /** Whether it has completed its first synchronization, and has refused nothing for lack of capacity. */
     boolean isSynchronized() {
         return distance == 0;
+    }
+
+    /** Whether it is synchronized, and its node has passed the rule for a start. */
+    boolean isInService() {
+        return isSynchronized() && !provisional;
     }
 }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param defersWork whether this node must hold back work that the database does not guard, because an older node that
  *     is no member may be doing it
  * @param isBlocked as {@link SyncPorts#isBlocked}
+ * @param awaitsCluster whether this starting node must take no work, because somebody may have newer data
  * @param isStarting whether maps or reminders have yet to be synchronized for the first time
  * @param pauses the pauses of the node
  * @param busyUntil the monotonic time until which the loop counts as busy, unless it gets more work
@@ -43,6 +44,7 @@ public record StatePorts(
         boolean alwaysLeased,
         BooleanSupplier defersWork,
         BooleanSupplier isBlocked,
+        BooleanSupplier awaitsCluster,
         BooleanSupplier isStarting,
         PauseDetector pauses,
         LongSupplier busyUntil) {}

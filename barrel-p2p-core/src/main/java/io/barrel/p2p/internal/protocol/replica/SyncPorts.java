@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param hasNeighbours whether the overlay has an active peer, even one that does not know this replica
  * @param hasPeers whether the roster shows another member as alive or suspected
  * @param isBlocked whether the cluster keeps this starting node out, so that silence proves nothing
- * @param isBootstrapping whether the node has never been ready, and waits for the copy of a member that has
+ * @param start decides whether the node may start without its cluster
  * @param isAlive whether the roster shows a member as alive
  * @param absent the members that may have missed removals
  * @param reconcileMillis how often the cluster is reconciled with the {@link SharedStore}; 0 if the node has none
@@ -33,7 +33,7 @@ public record SyncPorts(
         BooleanSupplier hasNeighbours,
         BooleanSupplier hasPeers,
         BooleanSupplier isBlocked,
-        BooleanSupplier isBootstrapping,
+        StartPort start,
         Predicate<NodeId> isAlive,
         AbsentMembers absent,
         long reconcileMillis,

@@ -24,6 +24,8 @@ public final class SyncView {
     volatile boolean hasServedCopy;
     volatile boolean hasStoredCopy;
     volatile boolean hasNeighboursCopies;
+    volatile boolean hasNeighbourInService;
+    volatile boolean hasData;
     volatile int entries;
     volatile int expectedEntries;
     volatile int tombstones;
@@ -59,6 +61,16 @@ public final class SyncView {
     /** Whether it is synchronized, and has completed a sync session with each of its neighbours. */
     public boolean hasNeighboursCopies() {
         return hasNeighboursCopies;
+    }
+
+    /** Whether a neighbour is synchronized and not {@linkplain ReplicaSummary#provisional provisional}. */
+    public boolean hasNeighbourInService() {
+        return hasNeighbourInService;
+    }
+
+    /** Whether it has ever held entries other than jobs. */
+    public boolean hasData() {
+        return hasData;
     }
 
     /** How many entries it holds, tombstones included. */

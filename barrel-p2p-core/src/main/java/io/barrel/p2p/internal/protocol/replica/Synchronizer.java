@@ -66,6 +66,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     /** Whether all contacts were tried since the first neighbour came. */
     private boolean searched;
 
+    /** Whether the last search has proved that there is no contact. */
+    private boolean hasNoContact;
+
     /** Whether the node has left the overlay, and has had no new neighbour since. */
     private boolean left;
 
@@ -188,6 +191,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         neighbours.add(peer);
         left = false;
         searched &= !first;
+        hasNoContact = false;
         neighbourAt = now;
         dialSeedsAt = now;
         if (first) {
@@ -231,10 +235,26 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private void onContactsTried(ContactSearchResult result) {
         contactsTriedAt = searched ? contactsTriedAt : now;
         searched = !isBlocked();
-        if (searched && state.isFilling() && !left && !hasNeighbours() && result != ContactSearchResult.UNANSWERED) {
+        hasNoContact = !isBlocked() && !hasNeighbours() && result != ContactSearchResult.UNANSWERED;
+        startIfAlone();
+    }
+
+    private void startIfAlone() {
+        if (hasNoContact && state.isFilling() && !left && !hasNeighbours() && !mustWait()) {
+            hasNoContact = false;
             history.withdrawProposal();
             becomeSynchronized();
         }
+    }
+
+    /** Whether somebody may have newer data, so that only a member in service can synchronize this starting copy. */
+    private boolean mustWait() {
+        return !view.hasBeenSynchronized && ports.start().mustWait();
+    }
+
+    /** Whether a complete sync session with that copy synchronizes this one. */
+    private boolean isSource(ReplicaSummary peer) {
+        return peer.isInService() || (peer.isSynchronized() && !mustWait());
     }
 
     /** Whether the cluster keeps this node out. Meanwhile no timeout applies, and the contacts are tried again. */
@@ -248,7 +268,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     @Override
     public boolean isProvisional() {
-        return !view.hasServedCopy && ports.isBootstrapping().getAsBoolean();
+        return !view.hasServedCopy && ports.start().awaitsReadyPods();
     }
 
     /** The timer {@link ReplicaTimer.Synchronize} has fired. */
@@ -266,6 +286,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             history.fork(random);
             restart();
         }
+        startIfAlone();
         if (isSynchronized() || isFull() || left || (state == CopyStatus.LOADING && !lineages.isStale())) {
             return;
         }
@@ -280,10 +301,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (isLast && !state.isAfterPause()) {
             becomeSynchronized();
         } else if (!isBlocked()
+                && !mustWait()
                 && !neighbours.isAnySynchronized()
                 && !lineages.isStale()
                 && (havePeersEnded || now - progressAt >= ports.arrivalTimeoutMillis())) {
-            boolean oldDisk = !state.isAfterPause() && history.ageAtStart() >= retentionMillis;
+            boolean oldDisk = !state.isAfterPause()
+                    && history.ageAtStart() >= retentionMillis
+                    && !ports.start().hasAllMembers();
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, table.countedEntries(), offered, oldDisk);
             history.withdrawProposal();
             becomeSynchronized();
@@ -293,12 +317,21 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 responseTimeout *= 2;
             }
             neighbours.names().forEach(neighbour -> antiEntropy.startOrEnqueue(neighbour, now));
-            boolean needsSearch = isBlocked() ? hasNeighbours() : areNeighboursExhausted();
-            if (!state.isComplete() && !searched && needsSearch && now >= dialSeedsAt) {
+            if (!state.isComplete() && needsSearch() && now >= dialSeedsAt) {
                 dialSeedsAt = now + CONTACT_RETRY_MILLIS;
                 effects.emit(new SyncOutput.DialUnknownSeeds());
             }
         }
+    }
+
+    /** While the node must wait, the search is repeated, because its result may change. */
+    private boolean needsSearch() {
+        if (isBlocked()) {
+            return hasNeighbours();
+        } else if (mustWait()) {
+            return hasNeighbours() && !neighbours.isAnyInService() && now - neighbourAt >= SETTLE_MILLIS;
+        }
+        return !searched && areNeighboursExhausted();
     }
 
     /** Whether a neighbour or the shared store can settle writes or a downtime on record, or a provisional copy. */
@@ -307,7 +340,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 && !left
                 && (neighbours.isEmpty()
                         ? reconciler != null && history.hasUnconfirmedWrites()
-                        : history.hasDowntime() || history.hasUnconfirmedWrites() || isProvisional());
+                        : history.hasUncheckedDowntime()
+                                || history.hasUnconfirmedWrites()
+                                || ports.start().isProvisional());
     }
 
     private void requestConfirmation() {
@@ -356,6 +391,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     private void markSynchronized() {
+        if (!view.hasBeenSynchronized && ports.start().hasAllMembers()) {
+            history.onAllMembersCopied();
+        }
         transition(Event.CAUGHT_UP);
 
         offered = 0;
@@ -366,7 +404,11 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void afterInput() {
         checkOverflow();
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
-        boolean settled = state.isFilling() && searched && !isBlocked() && neighbours.areSyncedSince(contactsTriedAt);
+        boolean settled = state.isFilling()
+                && searched
+                && !isBlocked()
+                && !mustWait()
+                && neighbours.areSyncedSince(contactsTriedAt);
         if ((state == CopyStatus.STALLED || (settled && history.isStarted())) && !left && areNeighboursExhausted()) {
             onNeighboursExhausted();
         } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
@@ -418,6 +460,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private void publish() {
         boolean isSynchronized = isSynchronized();
         view.hasNeighboursCopies = isSynchronized && neighbours.areCopied();
+        view.hasNeighbourInService = neighbours.isAnyInService();
+        view.hasData = table.hasHadData();
         view.entries = table.tree.size();
         view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.maxEntries());
         view.tombstones = table.tombstones();
@@ -483,7 +527,18 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 withArchive,
                 history.proposal(random),
                 table.lineageMerge().metAt(),
-                isProvisional());
+                ports.start().isProvisional(),
+                history.outdatedSince(),
+                lastMembers());
+    }
+
+    /** An outdated copy goes on sending the record, so that a later arrival knows who is still missing. */
+    private LastMembers lastMembers() {
+        if (!ports.start().isProvisional() && history.outdatedSince() == 0) {
+            return LastMembers.UNKNOWN;
+        }
+        LastMembers members = ports.start().lastMembers();
+        return neighbours.allHave(members) ? new LastMembers(members.at(), List.of()) : members;
     }
 
     @Override
@@ -492,6 +547,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             return;
         }
         history.onProposal(summary.proposal());
+        ports.start().onLastMembers(summary.members());
         lineages.detectMerge(summary, neighbours.stateOf(peer) == null);
         neighbours.onSummary(peer, summary);
         if (neighbours.stateOf(peer) != null) {
@@ -504,6 +560,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     @Override
     public void onProgress() {
+        ports.start().onProgress();
         progressAt = now;
     }
 
@@ -552,7 +609,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             if (session.withArchive || peer.full()) {
                 neighbours.onSyncCompleted(session.peer(), peer.distance(), session.startedAt);
             }
-            if (peer.isSynchronized() && (session.withArchive || isSynchronized())) {
+            if (isSource(peer) && (session.withArchive || isSynchronized())) {
                 view.hasServedCopy |= !peer.provisional();
                 history.inherit(peer);
                 becomeSynchronized();
@@ -571,10 +628,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     @Override
     public void onFlushRequested(NodeId peer, long session, ReplicaSummary summary) {
         checkOverflow();
-        view.hasServedCopy |= summary.isSynchronized() && !summary.provisional() && !isFull();
+        view.hasServedCopy |= summary.isInService() && !isFull();
         if (state.isFilling()
                 && !lineages.isStale()
-                && summary.isSynchronized()
+                && isSource(summary)
                 && !history.isStaleRelativeTo(summary)
                 && !neighbours.isAnySynchronized()) {
             // The sync session that the peer initiated is as good as one of this node.

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,17 @@ public final class RosterView implements Roster {
     public boolean isDead(NodeId node) {
         ReplicaEntry entry = members.get(node);
         return entry != null && RosterCodec.status(entry) == MemberStatus.DEAD;
+    }
+
+    /** Whether a member is alive or suspected. */
+    public boolean isPresent(NodeId node) {
+        ReplicaEntry entry = members.get(node);
+        return entry != null && RosterCodec.status(entry).isPresent();
+    }
+
+    /** The names of the members that are alive or suspected, in any order. */
+    public Stream<NodeId> present() {
+        return members.keySet().stream().filter(this::isPresent);
     }
 
     /** The liveness in the version of a member's entry; null if none. Only a departed one is decoded: a hot path. */

@@ -8,10 +8,12 @@ import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.AuthFailure;
+import io.barrel.p2p.wire.NodeId;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,14 +44,21 @@ public final class AuthenticationFailures {
 
     private final boolean blankInCookie;
     private final LongSupplier millis;
+    private final Consumer<NodeId> dialRefused;
 
     /** By the peer's name, or by the address dialled if it gave none. */
     private final Map<String, Failure> failures = new LruMap<>(MAX_PEERS);
 
     private record Failure(AuthFailure reason, String text, boolean confirmed, long until) {}
 
-    /** Has no failure yet; {@code millis} is a monotonic clock. */
-    public AuthenticationFailures(AuthConfig config, LongSupplier millis) {
+    /**
+     * Has no failure yet.
+     *
+     * @param millis a monotonic clock
+     * @param dialRefused gets the name of each node whose dial to this one fails in a way that counts
+     */
+    public AuthenticationFailures(AuthConfig config, LongSupplier millis, Consumer<NodeId> dialRefused) {
+        this.dialRefused = dialRefused;
         this.blankInCookie = config.cookie().hasBlankEnds()
                 || config.previousCookies().stream().anyMatch(Cookie::hasBlankEnds);
         this.millis = millis;
@@ -68,6 +77,10 @@ public final class AuthenticationFailures {
             Failure before = failures.get(peer);
             boolean repeated = before != null && now < before.until();
             failures.put(peer, new Failure(reason, describe(report), repeated, now + QUIET_MILLIS));
+            NodeId caller = report.node();
+            if (report.incoming() && caller != null) {
+                dialRefused.accept(caller);
+            }
         }
     }
 

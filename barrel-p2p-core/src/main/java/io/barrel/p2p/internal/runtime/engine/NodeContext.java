@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.io.address.SelfAddress;
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
 import io.barrel.p2p.internal.io.disk.DataDirectory;
 import io.barrel.p2p.internal.io.disk.FileSystemSupport;
-import io.barrel.p2p.internal.io.disk.MembersMarker;
+import io.barrel.p2p.internal.io.disk.MembersFile;
 import io.barrel.p2p.internal.io.disk.NettyDirectory;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
@@ -24,11 +24,14 @@ import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeSettings;
+import io.barrel.p2p.internal.node.StartConditions;
+import io.barrel.p2p.internal.node.StartConditions.Exemption;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
+import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.Durability;
@@ -170,7 +173,7 @@ public final class NodeContext {
         EntryStore entries = shared.runtime.store(shared.config.dataDir());
         try {
             new OpenedStore(entries, shared.storeStatus).clear();
-            MembersMarker.in(data.path()).set(false);
+            new MembersFile(data.path()).delete();
         } finally {
             entries.close();
             data.close();
@@ -182,6 +185,26 @@ public final class NodeContext {
                 .ifPresentOrElse(
                         database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(),
                         () -> StartupCheck.skip(data.path()));
+    }
+
+    /** Reads the record of members. A node whose store was damaged is not the one that has all data. */
+    StartConditions startConditions() {
+        Exemption exemption;
+        if (LoopbackGuard.isOpen(config.auth()) || config.parts().contains(LoopbackGuard.InTest.INSTANCE)) {
+            exemption = Exemption.FROM_RULE;
+        } else if (shared.options(SharedStoreConfig.class).isPresent() || discovery.hasDirectoryOutside(data.path())) {
+            exemption = Exemption.FROM_WAITING;
+        } else {
+            exemption = Exemption.NONE;
+        }
+        return new StartConditions(
+                new MembersFile(data.path())
+                        .read()
+                        .filter(members -> members.names().size() != 1
+                                || store.status().damaged().isEmpty()),
+                exemption,
+                shared.options(ReadyName.class).isPresent(),
+                shared.dataUse::get);
     }
 
     /** The database if the node has one, and otherwise its disk. */

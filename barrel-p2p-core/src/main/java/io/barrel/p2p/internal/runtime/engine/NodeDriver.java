@@ -4,8 +4,6 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.event.NodeJoined;
-import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.NodeClock;
@@ -29,6 +27,8 @@ import io.barrel.p2p.internal.node.NodeFrames;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.node.NodePorts;
+import io.barrel.p2p.internal.node.SeedResults;
+import io.barrel.p2p.internal.node.StartStatus;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
@@ -53,6 +53,7 @@ import io.barrel.p2p.internal.runtime.delivery.ApplicationStreams;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastForwarder;
 import io.barrel.p2p.internal.runtime.delivery.CommandQueue;
 import io.barrel.p2p.internal.runtime.delivery.MessagingDependencies;
+import io.barrel.p2p.internal.runtime.join.ContactAttempts;
 import io.barrel.p2p.internal.runtime.join.ContactFinder;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
 import io.barrel.p2p.internal.runtime.join.RegistryMonitor;
@@ -104,7 +105,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     private final NodeMachine machine;
     private final JoinCoordinator contacts;
     private final SeedRedial redial;
-    private final FormerMembers formerMembers;
+
     private final @Nullable RegistryMonitor registry;
     private final Durability durability;
     private final PendingLeaves pendingLeaves;
@@ -144,13 +145,12 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
             SyncDriver sync,
             RevocationManager revoking,
             LocalIncarnation localIncarnation,
-            FormerMembers formerMembers,
             Runnable clockSet) {
         this.context = context;
         this.sync = sync;
         this.revoking = revoking;
         this.localIncarnation = localIncarnation;
-        this.formerMembers = formerMembers;
+
         this.clockSet = clockSet;
         this.allNodesListed = context.discovery.listsAllNodes(context.data.path());
         LoopCallQueue requests = context.requests;
@@ -177,7 +177,8 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 context.runtime.clock()::millis,
                 context.runtime.random(),
                 context.runtime.secureRandom(),
-                memory);
+                memory,
+                context.startConditions());
         this.machine = new NodeMachine(context.settings, ports, this);
         this.feed = new InputQueue(self(), machine, loop, context.completions, this::onDrained);
         this.pauses = new PauseReporter(
@@ -268,7 +269,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.refusals = new RefusalReporter(context.shared.statistics, context.problems, view::isLinked, links::send);
         this.inbound = new InboundHandler(context, this, feed, refusals);
         this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), context.incarnation::get);
-        this.publisher = new SnapshotPublisher(context, machine, links, contacts, formerMembers::areAwaited);
+        this.publisher = new SnapshotPublisher(context, machine, links, contacts, this::expectsDials);
     }
 
     private NodeId self() {
@@ -347,7 +348,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         if (registry != null) {
             registry.start();
         }
-        formerMembers.start();
+
         feed(new NodeInput.OfMembership(new MembershipInput.Start()));
         if (context.discovery.hasOneWaySource()) {
             redialSeeds();
@@ -602,12 +603,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
     public void publish(NodeEvent event) {
         publisher.add(event);
         sync.onEvent(event, roster());
-        if (event instanceof MemberUp || event instanceof MemberDown || event instanceof NodeLeft) {
-            formerMembers.onChanged(hasMembers());
-        } else if (event instanceof NodeJoined && hasMembers()) {
-            // A node that has left keeps its roster, so no member comes up when it joins again.
-            formerMembers.onChanged(true);
-        }
+
         if (event instanceof MemberDown down && !watched.contains(down.node())) {
             gc.onMemberDown(down);
         } else if (event instanceof MemberUp up) {
@@ -617,8 +613,14 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         }
     }
 
-    private boolean hasMembers() {
-        return !machine.membership().hasLeft() && machine.roster().view().countPresent() > 1;
+    /** Whether the last run had members that this one cannot look up, and none has come yet. */
+    private boolean expectsDials() {
+        return startStatus().expectsDials() && context.discovery.hasOnlyFixedLists(context.data.path());
+    }
+
+    /** Any thread. */
+    StartStatus startStatus() {
+        return machine.startStatus();
     }
 
     @Override
@@ -785,16 +787,18 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         }
     }
 
-    private void onContactsExhausted(boolean none, int refusals) {
+    private void onContactsExhausted(boolean none, ContactAttempts tried) {
         if (registry != null) {
             registry.review();
         }
-        feed(new NodeInput.ContactsTried(resultWithoutResponse(none), refusals));
+        SeedResults seeds = tried.seeds(
+                context.discovery.firstStaticSeed(), contacts.hasReachedAny(), allNodesListed || registry != null);
+        feed(new NodeInput.ContactsTried(resultWithoutResponse(none), tried.refusals(), seeds));
     }
 
     /** The result of a search in which no contact has answered; {@code none} if there was no contact to try. */
     private ContactSearchResult resultWithoutResponse(boolean none) {
-        if (!none || !context.discovery.isConclusive() || formerMembers.areAwaited()) {
+        if (!none || !context.discovery.isConclusive() || expectsDials()) {
             return ContactSearchResult.UNANSWERED;
         }
         return allNodesListed || context.trust.size() == 0 ? ContactSearchResult.ALONE : ContactSearchResult.NO_CONTACT;

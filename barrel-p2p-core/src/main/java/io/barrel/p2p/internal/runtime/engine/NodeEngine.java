@@ -16,12 +16,12 @@ import io.barrel.p2p.internal.client.gossip.GossipPort;
 import io.barrel.p2p.internal.client.lease.LeasePort;
 import io.barrel.p2p.internal.client.lock.LockPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
-import io.barrel.p2p.internal.io.disk.ServedMarker;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.StartStatus;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
@@ -34,9 +34,9 @@ import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
 import io.barrel.p2p.internal.runtime.access.RevocationManager;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastForwarder;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastQueue;
-import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
-import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
+import io.barrel.p2p.internal.runtime.join.ReadyName;
+import io.barrel.p2p.internal.runtime.join.ReadyPodMonitor;
 import io.barrel.p2p.internal.runtime.link.LinkMigrations;
 import io.barrel.p2p.internal.runtime.link.LinkPathQuery;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
@@ -87,7 +87,7 @@ public final class NodeEngine
     private final NodeContext context;
     private final RevocationManager revocationManager;
     private final LocalIncarnation incarnations;
-    private final FormerMembers formerMembers;
+
     private final NodeDriver driver;
     private final Optional<MessagingPort> messaging;
     private final NodeAuthenticator authenticator;
@@ -100,7 +100,8 @@ public final class NodeEngine
     private final StoreWriter store;
     private final Durability durability;
     private final SyncDriver sync;
-    private final Optional<BootstrapMonitor> bootstrap;
+    private final Optional<ReadyPodMonitor> readyPods;
+    private volatile boolean isStopping;
 
     /** Wires the components of a node, without starting it. */
     public NodeEngine(NodeContext context) {
@@ -119,15 +120,9 @@ public final class NodeEngine
                 this::feed,
                 context.shared.memory.changes().max());
         this.durability = context.durability(store, this::wallMillis, this::feed);
-        this.formerMembers = new FormerMembers(context);
-        this.sync = new SyncDriver(
-                context,
-                store,
-                durability,
-                this::feed,
-                () -> DurableStates.of(this),
-                this::isCutOff,
-                this::awaitsFormerMembers);
+
+        this.sync =
+                new SyncDriver(context, store, durability, this::feed, () -> DurableStates.of(this), this::isCutOff);
         this.revocationManager = new RevocationManager(
                 context.revocations,
                 context.revocationFile,
@@ -139,19 +134,17 @@ public final class NodeEngine
                 this::feed,
                 context.problems);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
-        this.driver = new NodeDriver(
-                context, durability, sync, revocationManager, incarnations, formerMembers, this::clockSet);
-        this.bootstrap = context.shared
-                .options(BootstrapConfig.class)
-                .map(config -> new BootstrapMonitor(
-                        config,
-                        ServedMarker.in(context.data.path()),
-                        context.store.status().damaged().isPresent(),
-                        new BootstrapMonitor.Ports(
+        this.driver = new NodeDriver(context, durability, sync, revocationManager, incarnations, this::clockSet);
+        this.readyPods = context.shared
+                .options(ReadyName.class)
+                .map(name -> new ReadyPodMonitor(
+                        name,
+                        new ReadyPodMonitor.Ports(
                                 loop,
                                 threads.discovery,
                                 context.discovery,
-                                this::info,
+                                () -> context.self().address(),
+                                driver::startStatus,
                                 driver::isRefused,
                                 driver.roster(),
                                 () -> DurableStates.of(this),
@@ -170,7 +163,8 @@ public final class NodeEngine
                 this::feed,
                 context.shared.memory.sent(),
                 context.shared.failures);
-        AuthenticationFailures authFailures = new AuthenticationFailures(context.config.auth(), loop::now);
+        AuthenticationFailures authFailures =
+                new AuthenticationFailures(context.config.auth(), loop::now, this::onDialRefused);
         context.problems.check(authFailures::problems);
         this.authenticator = new NodeAuthenticator(
                 context.handshakes,
@@ -198,7 +192,7 @@ public final class NodeEngine
         store.restore(context.store.takeContent());
         store.watchDisk(context.problems);
         context.threads.disk.start(context.problems, () -> 0, () -> {});
-        bootstrap.ifPresent(monitor -> {
+        readyPods.ifPresent(monitor -> {
             monitor.start();
             context.problems.check(monitor::problems);
         });
@@ -246,14 +240,14 @@ public final class NodeEngine
         return driver.isRefused();
     }
 
-    /** Whether the node has no seed node to dial, and none of the members of its last run has dialled it yet. */
-    public boolean awaitsFormerMembers() {
-        return driver.publisher().state().node() == NodeState.ALONE && formerMembers.areAwaited();
+    /** How far the node is with its start. */
+    public StartStatus startStatus() {
+        return driver.startStatus();
     }
 
-    /** Empty unless the node waits for its peers only while another instance serves. */
-    public Optional<BootstrapMonitor> bootstrap() {
-        return bootstrap;
+    /** Empty unless the node has a DNS name for the ready pods. */
+    public Optional<ReadyPodMonitor> readyPods() {
+        return readyPods;
     }
 
     @Override
@@ -565,12 +559,20 @@ public final class NodeEngine
     @Override
     public CompletionStage<Views> leave() {
         // At once, because a stop may follow before the node has left.
-        formerMembers.onChanged(false);
+        if (!isStopping) {
+            context.requests.post(() -> feed(new NodeInput.Departing()));
+        }
         // A copy, because a stage that the caller has completed skips its step.
         return context.requests.awaitable(broadcasts
                 .whenDrained()
                 .thenCompose(done -> joinLeave.leave(2 * GRACE_MILLIS))
                 .copy());
+    }
+
+    private void onDialRefused(NodeId caller) {
+        if (!startStatus().isInService()) {
+            context.requests.post(() -> feed(new NodeInput.DialRefused(caller)));
+        }
     }
 
     private boolean isCutOff() {
@@ -583,7 +585,7 @@ public final class NodeEngine
 
     /** The stop begins. A leave is a part of it from now on, so the next start waits for the present members. */
     public void beginStop() {
-        formerMembers.onStopping();
+        isStopping = true;
     }
 
     /**

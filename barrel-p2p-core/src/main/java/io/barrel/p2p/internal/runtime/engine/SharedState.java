@@ -11,6 +11,7 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.client.gossip.Subscribers;
 import io.barrel.p2p.internal.io.keys.AuthStatistics;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.runtime.metrics.NodeStatistics;
 import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.store.StoreStatus;
@@ -18,6 +19,7 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -61,6 +63,9 @@ public final class SharedState {
 
     /** The state of the store. */
     public final StoreStatus storeStatus = new StoreStatus();
+
+    /** Whether the application uses maps, reminders or jobs. */
+    public final AtomicReference<DataUse> dataUse = new AtomicReference<>(DataUse.UNKNOWN);
 
     /** Creates the state of a node that has not started yet. */
     public SharedState(BarrelP2pConfig config, NodeRuntime runtime) {

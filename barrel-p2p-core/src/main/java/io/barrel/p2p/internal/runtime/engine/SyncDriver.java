@@ -3,15 +3,19 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.concurrent.CoalescingTask;
+import io.barrel.p2p.internal.io.disk.MembersFile;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.EntryChange;
 import io.barrel.p2p.internal.node.HandOverResult;
 import io.barrel.p2p.internal.node.HandOverResult.Outcome;
 import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.node.StorageEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ImportCommand;
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
@@ -34,6 +38,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -63,7 +68,8 @@ final class SyncDriver implements StorageEffects {
 
     private final Supplier<DurableStates> durableStates;
     private final BooleanSupplier cutOff;
-    private final BooleanSupplier awaitsFormerMembers;
+    private final MembersFile membersFile;
+    private final CoalescingTask saveMembers;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
     private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
@@ -78,11 +84,13 @@ final class SyncDriver implements StorageEffects {
     /** Whether the application has changed a map or a reminder since the start. */
     private boolean tookWrites;
 
+    /** What the {@code -disk} thread is to record; null to delete the record. */
+    private volatile @Nullable LastMembers members;
+
     /**
      * Has no waiting call yet.
      *
      * @param cutOff whether this node has seed nodes, and has reached no other node since its start
-     * @param awaitsFormerMembers as {@link NodeEngine#awaitsFormerMembers}
      */
     SyncDriver(
             NodeContext context,
@@ -90,8 +98,7 @@ final class SyncDriver implements StorageEffects {
             Durability durability,
             Consumer<NodeInput> machine,
             Supplier<DurableStates> durableStates,
-            BooleanSupplier cutOff,
-            BooleanSupplier awaitsFormerMembers) {
+            BooleanSupplier cutOff) {
         this.self = context.self().node();
         this.loop = context.loop;
         this.requests = context.requests;
@@ -99,7 +106,10 @@ final class SyncDriver implements StorageEffects {
         this.durability = durability;
         this.machine = machine;
         this.cutOff = cutOff;
-        this.awaitsFormerMembers = awaitsFormerMembers;
+        this.membersFile = new MembersFile(context.data.path());
+        this.saveMembers = new CoalescingTask(
+                context.threads.disk,
+                () -> Optional.ofNullable(members).ifPresentOrElse(membersFile::write, membersFile::delete));
         this.durableStates = durableStates;
         this.log = new SyncLog(self, context.data.path(), loop, context.problems, durableStates);
     }
@@ -179,6 +189,23 @@ final class SyncDriver implements StorageEffects {
     public void onHandedOver(HandOverResult result) {
         handedOver = handedOver == null ? result : handedOver;
         endHandOver();
+    }
+
+    @Override
+    public void saveMembers(LastMembers latest) {
+        members = latest;
+        saveMembers.submit();
+    }
+
+    @Override
+    public void forgetMembers() {
+        members = null;
+        saveMembers.submit();
+    }
+
+    @Override
+    public void onBootstrapTimeout(StartWait given) {
+        log.onBootstrapTimeout(given);
     }
 
     private void endHandOver() {
@@ -278,9 +305,7 @@ final class SyncDriver implements StorageEffects {
         // At the start, the shared store makes up for silent peers.
         boolean loads =
                 durability.isShared() && !durableStates.get().completeNames().contains(stateName);
-        if (notice instanceof SyncNotice.TimedOut timedOut && awaitsFormerMembers.getAsBoolean()) {
-            log.onNoMemberReturned(stateName, timedOut);
-        } else if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
+        if (!loads || !(notice instanceof SyncNotice.TimedOut)) {
             log.report(stateName, notice);
         }
         if (isSynchronized()) {

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.HandOverResult;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
@@ -131,15 +132,13 @@ final class SyncLog {
                 "Start a node that has the rest.");
     }
 
-    /** The node has no seed node, and has waited in vain for the members that it had. That is no problem. */
-    void onNoMemberReturned(String stateName, SyncNotice.TimedOut timedOut) {
-        line(Level.INFO)
+    void onBootstrapTimeout(StartWait given) {
+        line(Level.WARN)
                 .log(
-                        "This node had other members when it last ran, and none has dialled it for {}: it continues with"
-                                + " its own {} of {}",
-                        HumanDuration.of(timedOut.millis()),
-                        Problem.count(timedOut.entries(), "entry"),
-                        DurableStates.noun(stateName));
+                        "This node has waited in vain for {}, and starts the cluster with {}. Without volumes or a database,"
+                                + " the maps, reminders and jobs that only those nodes have are lost when they are replaced",
+                        given.whom(),
+                        durableStates.get().counts());
     }
 
     void onHandedOver(HandOverResult result) {

@@ -240,7 +240,7 @@ public final class ContactFinder {
 
         void add(Contact contact) {
             if (isSelf(contact)) {
-                attempts.foundSelf();
+                attempts.foundSelf(contact);
                 return;
             }
             if (isAmong(foreignAddresses, contact)) {

@@ -38,7 +38,7 @@ public final class JoinCoordinator {
     private static final Logger report = LoggerFactory.getLogger("io.barrel.p2p.contacts.JoinReport");
 
     /** How long a DNS answer may be out of date: the cache of CoreDNS in Kubernetes' default configuration. */
-    static final long DNS_CACHE_MILLIS = 30_000;
+    private static final long DNS_CACHE_MILLIS = 30_000;
 
     private final NodeId self;
     private final Loop loop;
@@ -77,9 +77,8 @@ public final class JoinCoordinator {
          * All contacts were tried.
          *
          * @param none whether there was no contact at all
-         * @param refusals how many contacts have refused this node, or were refused by it
          */
-        void onExhausted(boolean none, int refusals);
+        void onExhausted(boolean none, ContactAttempts tried);
     }
 
     /**
@@ -143,6 +142,11 @@ public final class JoinCoordinator {
     /** Whether this node has reached no other since its start, although its last search had contacts to reach. */
     public boolean isCutOff() {
         return missesContact && !hadNeighbour && !finder.hasReachedAny();
+    }
+
+    /** Whether any search has ended with a contact. */
+    public boolean hasReachedAny() {
+        return finder.hasReachedAny();
     }
 
     /** The results of the contacts tried last. Any thread. */
@@ -212,7 +216,7 @@ public final class JoinCoordinator {
             recordAttempts(tried);
             adviseOnce(tried);
             feed.accept(new MembershipInput.NoContact());
-            exhausted.onExhausted(tried.isEmpty(), tried.refusals());
+            exhausted.onExhausted(tried.isEmpty(), tried);
         });
     }
 
@@ -264,7 +268,7 @@ public final class JoinCoordinator {
         finder.find(from, alreadyReached, onReached, tried -> {
             log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
             beyondNeighbours = tried.snapshot();
-            exhausted.onExhausted(false, tried.refusals());
+            exhausted.onExhausted(false, tried);
         });
     }
 

@@ -346,7 +346,7 @@ public final class ClaimReplica extends OwnedState {
         if (startupGate.checkHold(ports().isBlocked().getAsBoolean(), completedSyncs(), now())) {
             reviewNonMembers();
         }
-        if (startupGate.check(completedSyncs(), now())) {
+        if (startupGate.check(ports().awaitsCluster(), completedSyncs(), now())) {
             view.onGateOpened(now());
             reviewAll();
         }

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,15 +149,20 @@ final class StartupGate {
 
     /**
      * Checks whether the gate can open.
+     * @param awaitsCluster whether somebody may have newer data, so that the gate stays closed
      *
      * @param syncs how many anti-entropy sessions have completed
      * @return true once, when it opens
      */
-    boolean check(long syncs, long now) {
+    boolean check(BooleanSupplier awaitsCluster, long syncs, long now) {
         if (!started) {
             begin(syncs, now);
         }
         if (open || left) {
+            return false;
+        }
+        if (awaitsCluster.getAsBoolean()) {
+            startedAt = neighbours.isEmpty() ? startedAt : now;
             return false;
         }
         open = hasWaited(syncs > syncsBefore, now - startedAt, now);

@@ -126,6 +126,7 @@ final class ReplicaNet {
                     () -> false,
                     () -> false,
                     () -> false,
+                    () -> false,
                     pauses,
                     () -> 0);
             SyncPorts sync = new SyncPorts(
@@ -137,7 +138,7 @@ final class ReplicaNet {
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty(),
                     () -> false,
-                    () -> false,
+                    InService.INSTANCE,
                     nodes::containsKey,
                     absent,
                     0,

@@ -43,6 +43,7 @@ public final class StandaloneReplica {
                 () -> false,
                 () -> false,
                 () -> false,
+                () -> false,
                 new PauseDetector(),
                 () -> 0);
     }
@@ -58,7 +59,7 @@ public final class StandaloneReplica {
                 () -> false,
                 () -> false,
                 () -> false,
-                () -> false,
+                InService.INSTANCE,
                 node -> false,
                 new AbsentMembers(),
                 0,

@@ -76,7 +76,7 @@ class NodeAuthenticatorTests {
                 executor,
                 event -> {},
                 new ClockSkewMonitor(new Problems(() -> 0), Clock.systemUTC(), Duration.ofMinutes(1), input -> {}),
-                new AuthenticationFailures(AuthConfig.builder().build(), loop::now),
+                new AuthenticationFailures(AuthConfig.builder().build(), loop::now, caller -> {}),
                 new Problems(loop::now));
     }
 

@@ -61,6 +61,7 @@ class EvictionReplicaTests {
                 () -> false,
                 () -> false,
                 () -> false,
+                () -> false,
                 pauses,
                 () -> 0);
         return new EvictionReplica(

@@ -41,6 +41,7 @@ class MillionTombstones {
                 () -> false,
                 () -> false,
                 () -> false,
+                () -> false,
                 new PauseDetector(),
                 () -> 0);
         MapsReplica maps = new MapsReplica(

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
+import io.barrel.p2p.internal.protocol.replica.InService;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -83,6 +84,7 @@ class FinishedReminders {
                     () -> false,
                     () -> false,
                     () -> false,
+                    () -> false,
                     new PauseDetector(),
                     () -> 0);
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
@@ -95,7 +97,7 @@ class FinishedReminders {
                     () -> false,
                     () -> false,
                     () -> false,
-                    () -> false,
+                    InService.INSTANCE,
                     node -> false,
                     new AbsentMembers(),
                     0,

@@ -1,19 +1,32 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
-import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
+import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.spring.boot.actuate.HealthProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import org.springframework.core.env.Environment;
 
-/** Passes {@code barrel.p2p.health.ready-dns-name} on to the node. */
+/** Passes the properties that decide when a node may start without its cluster on to the node. */
 final class BootstrapSettings {
 
     private BootstrapSettings() {}
+
+    /** Binds the timeout itself, because it also applies to an application without health indicators. */
+    static StartConfig of(P2pProperties properties, Environment environment) {
+        return StartConfig.builder()
+                .bootstrapTimeout(PropertyBindHandler.binder(environment)
+                        .bind(P2pProperties.PREFIX + ".health.bootstrap-timeout", Duration.class)
+                        .orElse(StartConfig.DEFAULT.bootstrapTimeout()))
+                .forceStart(properties.forceStart())
+                .build();
+    }
 
     static void apply(HealthProperties health, BarrelP2pConfig.Builder node) {
         String name = name(health);
@@ -21,12 +34,9 @@ final class BootstrapSettings {
             throw new InvalidConfigurationException(
                     "health.ready-dns-name", name, "must be a host name without a port");
         }
-        if (health.bootstrapTimeout().compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new InvalidConfigurationException(
-                    "health.bootstrap-timeout", health.bootstrapTimeout(), "must be at least 1s");
-        }
+
         if (!name.isEmpty() && health.minimumPeers() == 1) {
-            node.with(new BootstrapConfig(name, health.bootstrapTimeout()));
+            node.with(new ReadyName(name));
         }
     }
 

@@ -18,6 +18,7 @@ import io.barrel.p2p.spring.boot.actuate.HealthProperties;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
 import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ReadinessGate;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
@@ -98,6 +99,7 @@ public final class P2pAutoConfiguration {
             Environment environment) {
         BarrelP2pConfig.Builder builder = NodeConfigMapper.of(properties)
                 .with(ProblemConfig.acknowledging(problems.acknowledged()))
+                .with(BootstrapSettings.of(properties, environment))
                 .metadata(NodeMetadata.of(environment, properties));
         NodeConfigMapper.addContacts(builder, connectionDetails.contactNodes(), properties.listenPort());
         String application = environment.getProperty("spring.application.name");
@@ -110,8 +112,7 @@ public final class P2pAutoConfiguration {
         health.ifAvailable(found -> BootstrapSettings.apply(found, builder));
         builder.admission(policies.orderedStream().toList());
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        BarrelP2pConfig config = builder.build();
-        return config;
+        return builder.build();
     }
 
     @Bean
@@ -184,8 +185,12 @@ public final class P2pAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "p2pEngineLifecycle")
     P2pEngineLifecycle p2pEngineLifecycle(
-            BarrelP2p node, ApplicationContext context, ObjectProvider<P2pLeaveLifecycle> leave) {
-        return new P2pEngineLifecycle(node, context.getClassLoader(), shutdownPhase(context.getEnvironment()), leave);
+            BarrelP2p node,
+            ApplicationContext context,
+            ObjectProvider<P2pLeaveLifecycle> leave,
+            ObjectProvider<ReadinessGate> gate) {
+        return new P2pEngineLifecycle(
+                node, context.getClassLoader(), shutdownPhase(context.getEnvironment()), leave, gate);
     }
 
     @Bean

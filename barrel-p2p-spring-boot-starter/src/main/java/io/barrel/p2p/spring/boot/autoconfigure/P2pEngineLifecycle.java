@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.concurrent.ContextClassLoaders;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ReadinessGate;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,11 +27,17 @@ final class P2pEngineLifecycle implements SmartLifecycle {
     private final @Nullable ClassLoader loader;
     private final Duration handOverTimeout;
     private final ObjectProvider<P2pLeaveLifecycle> leave;
+    private final ObjectProvider<ReadinessGate> gate;
 
     /** Creates the lifecycle of a node whose threads get that loader, and which stops within a phase of that length. */
     P2pEngineLifecycle(
-            BarrelP2p node, @Nullable ClassLoader loader, Duration phase, ObjectProvider<P2pLeaveLifecycle> leave) {
+            BarrelP2p node,
+            @Nullable ClassLoader loader,
+            Duration phase,
+            ObjectProvider<P2pLeaveLifecycle> leave,
+            ObjectProvider<ReadinessGate> gate) {
         this.leave = leave;
+        this.gate = gate;
         this.node = node;
         this.loader = loader;
         Duration time = phase.compareTo(MAX_HAND_OVER) > 0 ? MAX_HAND_OVER : phase;
@@ -40,6 +47,7 @@ final class P2pEngineLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
+        gate.ifUnique(ReadinessGate::beforeNodeStart);
         ContextClassLoaders.run(loader, node::start);
     }
 

@@ -130,12 +130,12 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         }
     }
 
-    /** A test needs no cookie, even if the application's settings reach beyond this host. */
+    /** A test needs no cookie, even if the application's settings reach beyond this host, and waits for no member. */
     private static void stayOnLoopback(ConfigurableListableBeanFactory beans) {
         beans.addBeanPostProcessor(new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String beanName) {
-                return bean instanceof BarrelP2pConfig config && LoopbackGuard.isOpen(config.auth())
+                return bean instanceof BarrelP2pConfig config
                         ? config.toBuilder().with(LoopbackGuard.InTest.INSTANCE).build()
                         : bean;
             }

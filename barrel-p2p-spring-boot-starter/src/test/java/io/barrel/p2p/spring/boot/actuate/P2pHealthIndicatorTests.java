@@ -3,8 +3,6 @@ package io.barrel.p2p.spring.boot.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.Mockito.doReturn;
-import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.barrel.p2p.engine.JoinAttempts;
@@ -12,7 +10,6 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.node.JoinStatus;
-import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.actuate.HealthProperties.Isolated;
 import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
@@ -21,11 +18,9 @@ import io.barrel.p2p.store.StoreStatus;
 import io.barrel.p2p.store.SyncState;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mockito.Mockito;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.contributor.Health;
@@ -177,22 +172,6 @@ class P2pHealthIndicatorTests {
                 .health();
 
         assertThat(health.getStatus().getCode()).isEqualTo(status);
-    }
-
-    @Test
-    void healthRequestDoesNotMakeANodeReady() {
-        MockNode mock = MockNode.in(NodeState.JOINED);
-        BootstrapMonitor bootstrap = Mockito.mock();
-        when(bootstrap.onReady(false)).thenReturn(true);
-        doReturn(Optional.of(bootstrap)).when(mock.node).bootstrap();
-        P2pHealthIndicator indicator = indicator(mock, 1, Isolated.UP);
-
-        assertThat(indicator.health().getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
-        verify(bootstrap, never()).onReady(false);
-
-        mock.problems.poll();
-        verify(bootstrap).onReady(false);
-        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
     }
 
     @Test

@@ -49,8 +49,7 @@ class SecretsPageTests {
             }
         }
         Set<String> unseen = new TreeSet<>(rows.keySet());
-        // Only a node with a name for the ready instances writes it.
-        assertThat(unseen.remove("node.served")).isTrue();
+
         Path data = directory.resolve("data");
         try (NodeApplication node = start(data);
                 NodeApplication peer = start(directory.resolve("peer"), "barrel.p2p.contact-nodes=" + node.contact())) {

@@ -2,9 +2,10 @@ package io.barrel.p2p.spring.boot.liveness;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
-import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
+import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
@@ -24,7 +25,7 @@ import org.springframework.context.support.GenericApplicationContext;
 final class Instance {
 
     /** How long an empty node waits if none serves. */
-    static final Duration EMPTY_WAIT = Duration.ofMinutes(6);
+    static final Duration EMPTY_WAIT = StartConfig.DEFAULT.bootstrapTimeout();
 
     /** A context that {@code SpringApplication} has started, so that it accepts no traffic until that is published. */
     private static final GenericApplicationContext CONTEXT = new GenericApplicationContext();
@@ -56,8 +57,7 @@ final class Instance {
                 .tls(CachedCertificate.of(pod.host.address()))
                 .contactNodes(seedNodes);
         if (seedNodes.isEmpty()) {
-            config.with(new BootstrapConfig(Dns.READY, EMPTY_WAIT, dns::resolve))
-                    .discovery(List.of(dns));
+            config.with(new ReadyName(Dns.READY, dns::resolve)).discovery(List.of(dns));
         }
         if (database != null) {
             int client = database.addClient(pod.template.password());

@@ -6,7 +6,7 @@ import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.runtime.engine.HeapSize;
-import io.barrel.p2p.internal.runtime.join.BootstrapConfig;
+import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.security.NodeCertificate;
@@ -16,7 +16,6 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -62,10 +61,8 @@ class MembershipProblemTests extends ProblemRows {
                 return List.of(new Contact(null, address));
             }
         };
-        BootstrapConfig dns = new BootstrapConfig(
-                "ready",
-                Duration.ofMinutes(6),
-                name -> exists.get() || !name.equals("ready") ? Set.of(address.host()) : Set.of());
+        ReadyName dns = new ReadyName(
+                "ready", name -> exists.get() || !name.equals("ready") ? Set.of(address.host()) : Set.of());
         a.beans(context -> context.registerBean(
                 BarrelP2pCustomizer.class,
                 () -> node -> node.discovery(List.of(peers)).with(dns)));
@@ -76,6 +73,17 @@ class MembershipProblemTests extends ProblemRows {
 
         assertThat(begins("error", null)).contains("ready has never listed it");
         endsAfter("barrel.p2p.health.ready-dns-name", () -> exists.set(true));
+    }
+
+    @Row(ProblemCode.FORCE_START)
+    void forceStartIsLeftBehind() {
+        Instance a = cluster.start("a");
+        absentOn(a);
+
+        a.start("barrel.p2p.force-start=true");
+
+        assertThat(begins("warning", null)).contains("barrel.p2p.force-start");
+        endsAfter("Remove the property", () -> a.start("barrel.p2p.force-start"));
     }
 
     @Row(ProblemCode.DISCOVERY_FAILING)

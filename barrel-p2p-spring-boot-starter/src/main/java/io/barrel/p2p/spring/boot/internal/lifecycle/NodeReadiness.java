@@ -8,13 +8,14 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.node.JoinStatus;
-import io.barrel.p2p.internal.runtime.join.BootstrapMonitor;
+import io.barrel.p2p.internal.node.StartStatus;
+import io.barrel.p2p.internal.node.StartWait;
+import io.barrel.p2p.internal.runtime.join.ReadyPodMonitor;
 import io.barrel.p2p.spring.boot.internal.lifecycle.UnreadyReason.Kind;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,15 +96,7 @@ public final class NodeReadiness {
 
     /** Why the node is not ready, in the order of the kinds; empty if it is ready. Changes nothing. */
     public List<UnreadyReason> reasons() {
-        // The data directory must have its marker before the first request can write to it.
-        boolean lacksMarker = isNewcomer && node.bootstrap().isPresent();
-        List<UnreadyReason> reasons = obstacles();
-        return reasons.isEmpty() && lacksMarker
-                ? only(Kind.TOO_FEW_PEERS, "The wait for peers ends within seconds.")
-                : reasons;
-    }
 
-    private List<UnreadyReason> obstacles() {
         NodeInfo info = node.node().orElse(null);
         NodeFailure failure = node.failure().orElse(null);
         if (failure != null) {
@@ -129,34 +122,45 @@ public final class NodeReadiness {
     }
 
     private ReadinessSnapshot snapshot(NodeInfo info) {
-        Optional<BootstrapMonitor> bootstrap = node.bootstrap();
-        String obstacle = bootstrap.flatMap(BootstrapMonitor::obstacle).orElse(null);
+        boolean usesReadyName = node.readyPods().isPresent();
+        StartStatus start = node.startStatus();
+        String obstacle = usesReadyName ? obstacle(start) : null;
         SyncStatus sync = node.synchronization().status();
         return new ReadinessSnapshot(
                 info,
                 node.joinStatus(),
-                node.isRefused(),
+                node.isRefused() && !start.isForced(),
                 node.membership().views().active().size(),
                 sync,
                 !sync.isSynchronized() && usesState.getAsBoolean(),
                 node.store().problem().orElse(null),
                 node.store().damaged().isPresent(),
+                start.awaited(),
                 obstacle,
-                servesFromTables || (bootstrap.isPresent() && (obstacle == null || !isNewcomer)),
+                servesFromTables || (usesReadyName && (obstacle == null || !isNewcomer)),
                 isNewcomer,
                 whenStarted);
+    }
+
+    /** Why a node with a DNS name for the ready pods still waits for its peers; null if it does not. */
+    private @Nullable String obstacle(StartStatus start) {
+        StartWait wait = start.awaited();
+        if (wait == null) {
+            return start.hasPassed() ? null : "The node is synchronizing with its peers.";
+        }
+        return wait.reason().concernsData() && !usesState.getAsBoolean() ? null : wait.toString();
     }
 
     /** Makes the transitions that are due, after each change of the application's state and every few seconds. */
     private synchronized void advance() {
         servesFromTables |= minimumPeers == 1 && node.joinStatus() == JoinStatus.UNVERIFIED;
-        if (node.bootstrap().filter(BootstrapMonitor::resumeWaitIfOvertaken).isPresent()) {
+        StartWait wait = node.startStatus().awaited();
+        if (wait != null && wait.reason() == StartWait.Reason.READY_POD) {
+            // The node may have given up waiting without the cluster's data, before an old pod became ready.
             isNewcomer = true;
-        } else if (minimumPeers > 0 && application.isAccepting() && obstacles().isEmpty()) {
-            BootstrapMonitor bootstrap = node.bootstrap().orElse(null);
-            if (bootstrap == null || bootstrap.onReady(servesFromTables || !isNewcomer)) {
-                isNewcomer = false;
-            }
+        } else if (minimumPeers > 0 && reasons().isEmpty()) {
+            isNewcomer = false;
+            node.readyPods().ifPresent(ReadyPodMonitor::onReady);
         }
     }
 
@@ -187,7 +191,7 @@ public final class NodeReadiness {
 
     /** To delete a crashing pod does not help, because its controller creates another one. */
     private String adviceOnPeers() {
-        String repair = node.bootstrap().isPresent()
+        String repair = node.readyPods().isPresent()
                 ? "Repair or undo the rollout."
                 : "Start more nodes, let UDP pass between them, or lower that minimum.";
         return repair + " Delete pods whose machine is gone with --force. If the other pods cannot be repaired,"

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
@@ -69,18 +70,28 @@ public final class ReadinessGate implements DisposableBean {
         }
     }
 
+    /** Tells the node whether it has to wait for nodes that may have newer data. */
+    public void beforeNodeStart() {
+        node.usesData(usesState(ownerContext));
+    }
+
     /** Whether this context, or one that was asked about before, uses maps, reminders or jobs. Any thread. */
     boolean usesState(ConfigurableApplicationContext context) {
         if (!usesState && new ReplicatedStateDetector(context).exists()) {
-            usesState = true;
+            onStateUsed();
         }
         return usesState;
+    }
+
+    private void onStateUsed() {
+        usesState = true;
+        node.usesData(true);
     }
 
     /** Returns when the node is synchronized, and these lazy beans have been created. */
     void beforeRunners(ConfigurableApplicationContext context, List<String> lazyBeans) {
         if (!lazyBeans.isEmpty()) {
-            usesState = true;
+            onStateUsed();
         }
         synchronize(context);
         lazyBeans.forEach(context::getBean);
@@ -148,6 +159,10 @@ public final class ReadinessGate implements DisposableBean {
     private Optional<String> obstacle(NodeInfo info) {
         if (node.joinStatus().isBlocked()) {
             return Optional.of(ReadinessSnapshot.refusal(node.joinStatus(), info));
+        }
+        StartWait wait = node.startStatus().awaited();
+        if (wait != null && wait.reason().needsOperator()) {
+            return Optional.of(wait.toString());
         }
         return database == null ? Optional.empty() : database.view().problem();
     }

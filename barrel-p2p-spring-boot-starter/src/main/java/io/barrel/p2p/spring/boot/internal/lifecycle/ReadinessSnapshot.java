@@ -6,6 +6,7 @@ import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.node.JoinStatus;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.spring.boot.internal.lifecycle.UnreadyReason.Kind;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * All that the readiness of a running node depends on, at one moment. {@link #reasons} is a pure function of it.
  *
  * @param needsData whether the application uses maps, reminders or jobs; it may be false once they are synchronized
+ * @param awaited what the start of the node waits for; null if nothing
  * @param obstacle why a node with {@code ready-dns-name} still waits for its peers; null if it does not
  * @param mayBeAlone whether the wait for peers has ended, with or without one
  * @param isNewcomer whether the node has not been ready yet, and needs peers
@@ -32,6 +34,7 @@ record ReadinessSnapshot(
         boolean needsData,
         @Nullable Throwable storeFailure,
         boolean storeWasDamaged,
+        @Nullable StartWait awaited,
         @Nullable String obstacle,
         boolean mayBeAlone,
         boolean isNewcomer,
@@ -73,7 +76,11 @@ record ReadinessSnapshot(
             String progress = expected == 0 ? "" : " Entries so far: " + sync.entries() + " of " + expected + ".";
             found.put(
                     sync.state() == SyncState.FULL ? Kind.HEAP_FULL : Kind.NOT_SYNCHRONIZED,
-                    sync.problem().orElse("Waiting for the cluster's maps, reminders and jobs." + progress));
+                    sync.problem()
+                            .orElse("Waiting for the cluster's maps, reminders and jobs."
+                                    + (awaited == null || awaited.reason() == StartWait.Reason.SEARCHING
+                                            ? progress
+                                            : " " + awaited)));
         }
         // A node that has served without a cluster stays in service when its first peer arrives.
         boolean hasServed = whenStarted != null
@@ -91,7 +98,7 @@ record ReadinessSnapshot(
         String cause = join == JoinStatus.AWAITING_DATABASE
                 ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables within a minute: "
                 : "Authentication with the seed nodes fails, and serving without them would cause a split-brain: ";
-        return cause + info.attempts().reasons() + ". The wait ends when that is corrected, or those nodes stop.";
+        return cause + info.attempts().reasons() + ". Correct that cause, or stop those nodes.";
     }
 
     private void checkPeers(int minimumPeers, boolean servesIsolated, Map<Kind, String> found) {

@@ -29,6 +29,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param previousCookies Former cookies that the node still accepts, so that you can change the cookie in a rolling
  *     update.
  * @param metadata Key-value pairs that describe this node. Other members and their admission policies can read them.
+ * @param forceStart Whether the node starts with the data that it has, instead of waiting for nodes that may have newer
+ *     data. Set it for one start of one node; a problem is reported while it stays set.
  */
 @ConfigurationProperties(P2pProperties.PREFIX)
 public record P2pProperties(
@@ -42,7 +44,8 @@ public record P2pProperties(
         @DefaultValue List<String> contactNodes,
         @DefaultValue("barrel_p2p") String cookie,
         @DefaultValue List<String> previousCookies,
-        @DefaultValue Map<String, String> metadata) {
+        @DefaultValue Map<String, String> metadata,
+        @DefaultValue("false") boolean forceStart) {
 
     /** The prefix of all properties. */
     public static final String PREFIX = "barrel.p2p";
@@ -62,6 +65,6 @@ public record P2pProperties(
         return "P2pProperties[enabled=" + enabled + ", nodeName=" + nodeName + ", clusterName=" + clusterName
                 + ", bindAddress=" + bindAddress + ", listenPort=" + listenPort + ", advertiseAddress="
                 + advertiseAddress + ", dataDir=" + dataDir + ", contactNodes=" + contactNodes
-                + ", cookie=******, previousCookies=******, metadata=" + metadata + "]";
+                + ", cookie=******, previousCookies=******, metadata=" + metadata + ", forceStart=" + forceStart + "]";
     }
 }

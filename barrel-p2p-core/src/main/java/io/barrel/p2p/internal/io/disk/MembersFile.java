@@ -1,0 +1,110 @@
+package io.barrel.p2p.internal.io.disk;
+
+import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The record of members in a data directory. It has no addresses, so that a copy of the directory dials nobody.
+ * {@code node.served} has the time in milliseconds since 1970, and the names:
+ *
+ * <pre>
+ * barrel-p2p members 1
+ * at 1767225600000
+ * orders@host-1
+ * orders@host-2
+ * </pre>
+ *
+ * The empty file {@code node.joined} says that the node has other members, whether or not their names are known.
+ * Release 9 leaves both files empty. The methods block on the disk, and log what fails.
+ */
+public record MembersFile(Path directory) {
+
+    private static final String NAMES = "node.served";
+    private static final String MARKER = "node.joined";
+    private static final String HEADER = "barrel-p2p members 1";
+    private static final String AT = "at ";
+    private static final int MAX_BYTES = 64 << 10;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.disk.DataDirectory");
+
+    /** The record; {@link LastMembers#UNKNOWN} if the node has had members of unknown names, and empty without any. */
+    public Optional<LastMembers> read() {
+        Path file = directory.resolve(NAMES);
+        boolean hadMembers = Files.isRegularFile(directory.resolve(MARKER));
+        try {
+            if (Files.exists(file) && Files.size(file) > 0) {
+                LastMembers members = parse(UserText.decode(SecureFiles.readBounded(file, MAX_BYTES)));
+                return Optional.of(hadMembers && members.names().size() == 1 ? LastMembers.UNKNOWN : members);
+            }
+        } catch (IOException | MalformedInputException e) {
+            log.atWarn()
+                    .log(
+                            "{} cannot be read ({}), so this node does not know its former members",
+                            file,
+                            FileProblem.of(e));
+        }
+        return hadMembers ? Optional.of(LastMembers.UNKNOWN) : Optional.empty();
+    }
+
+    static LastMembers parse(String text) {
+        List<String> lines =
+                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        if (lines.size() < 3 || !lines.get(0).equals(HEADER)) {
+            throw new MalformedInputException("expected the line '" + HEADER + "', a time and names");
+        }
+        Bounds.atMost("names", lines.size() - 2, LastMembers.MAX_NAMES);
+        return new LastMembers(
+                Bounds.parse(FormatVersion.value(lines.get(1), AT), 1, Long.MAX_VALUE - 1, "the time is malformed"),
+                lines.stream().skip(2).map(NodeId::of).toList());
+    }
+
+    /** Replaces the record. {@link LastMembers#UNKNOWN} only adds the marker. */
+    public void write(LastMembers members) {
+        Path marker = directory.resolve(MARKER);
+        try {
+            if (!members.names().isEmpty()) {
+                String names = members.names().stream().map(NodeId::value).collect(Collectors.joining("\n"));
+                String text = HEADER + '\n' + AT + members.at() + '\n' + names + '\n';
+                new SecureFiles().write(directory.resolve(NAMES), text.getBytes(StandardCharsets.UTF_8));
+            }
+            if (members.names().size() == 1) {
+                Files.deleteIfExists(marker);
+            } else if (Files.notExists(marker)) {
+                new SecureFiles().write(marker, new byte[0]);
+            }
+        } catch (IOException e) {
+            warn(e);
+        }
+    }
+
+    /** Deletes the record. */
+    public void delete() {
+        try {
+            Files.deleteIfExists(directory.resolve(MARKER));
+            Files.deleteIfExists(directory.resolve(NAMES));
+        } catch (IOException e) {
+            warn(e);
+        }
+    }
+
+    private void warn(IOException cause) {
+        log.atWarn()
+                .log(
+                        "The members cannot be recorded in {} ({}), so the next start may wait for the wrong ones",
+                        directory,
+                        FileProblem.of(cause));
+    }
+}
