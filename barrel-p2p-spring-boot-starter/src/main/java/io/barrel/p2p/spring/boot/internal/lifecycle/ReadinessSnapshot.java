@@ -67,7 +67,7 @@ record ReadinessSnapshot(
                 && (info.state() == NodeState.JOINED ? info.catchingUp() : !mayBeAlone)) {
             found.put(
                     Kind.STORE_DAMAGED,
-                    "The store was damaged, and no peer has sent the lost entries yet. If no peer is left, restart the node to go on without them.");
+                    "The store was damaged, and no peer has sent the lost entries yet. If no peer is left, restart the node with barrel.p2p.force-start=true to go on without them.");
         }
         // A newcomer may have given up waiting before it found its cluster.
         boolean hasData = isNewcomer ? sync.state() == SyncState.SYNCHRONIZED : sync.hasBeenSynchronized();
