@@ -63,7 +63,7 @@ class SeedRedialSimTests {
 
     @Test
     @Tag("extended")
-    void redialAsksNoDiscoveryAndOutlastsItsFailure() {
+    void clusterAsksDiscoveryOnceASecondWhileNoSeedNodeIsLiveAndOutlastsItsFailure() {
         start(10, 1);
         cluster.advance(Duration.ofMinutes(10));
         cluster.stop(cluster.node(0));
@@ -71,8 +71,9 @@ class SeedRedialSimTests {
         lookUps = 0;
         cluster.advance(Duration.ofMinutes(10));
 
-        // Each of nine nodes asks every 5 minutes ± 25 %.
-        assertThat(lookUps).isBetween(9, 27);
+        // Besides, each of nine nodes asks every 5 minutes ± 25 %.
+        assertThat(lookUps).isBetween(590, 600 + 27);
+        discoveryFails = false;
         cluster.restart(cluster.node(0));
         cluster.advanceUntil(() -> members(cluster.node(0)) == 10, Duration.ofSeconds(3));
     }
@@ -83,7 +84,8 @@ class SeedRedialSimTests {
         cluster.advance(Duration.ofMinutes(10));
         cluster.stop(cluster.node(0));
 
-        assertThat(dials(cluster.node(0), Duration.ofMinutes(10))).isBetween(9L, 27L);
+        // The live seed node dials every 10 s, and each of nine nodes every 5 minutes ± 25 %.
+        assertThat(dials(cluster.node(0), Duration.ofMinutes(10))).isBetween(60L, 60L + 27);
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -56,13 +57,14 @@ public final class DiscoveryChain {
     /** Why calls failed when they were last made. */
     private final Map<Call, Failure> failures = new ConcurrentHashMap<>();
 
-    /** What each look-up has listed when it last succeeded. Guarded by its own monitor. */
-    private final Map<Call, List<Contact>> listed = new LinkedHashMap<>();
-
-    private volatile List<Contact> lastContacts = List.of();
     private volatile boolean overflowed;
 
-    private record Call(SerializedBackend backend, String operation) {}
+    private record Call(SerializedBackend backend, String operation) {
+
+        String reason(Throwable failure) {
+            return operation + " failed: " + FileProblem.of(failure);
+        }
+    }
 
     /** A single failed look-up is not lasting: in a cluster, the next one may be minutes away. */
     private record Failure(String reason, String fix, boolean lasting) {}
@@ -85,6 +87,27 @@ public final class DiscoveryChain {
      */
     public Map<String, String> contacts(Consumer<Contact> found) {
         Map<String, String> failed = new LinkedHashMap<>();
+        lookUp(found, (call, failure) -> onFailed(call, failure, failed));
+        return failed;
+    }
+
+    /**
+     * As {@link #contacts}, but a failure leads to no {@link #problems problem}: the name of a seed node may not resolve
+     * for as long as that node is down.
+     */
+    public Map<String, String> poll(Consumer<Contact> found) {
+        Map<String, String> failed = new LinkedHashMap<>();
+        lookUp(found, (call, failure) -> {
+            String name = call.backend().backend().name();
+            failed.put(name, call.reason(failure));
+            log.atDebug()
+                    .addKeyValue("sourceName", name)
+                    .log("Discovery backend '{}': {}", name, LogSafeText.of(call.reason(failure)));
+        });
+        return failed;
+    }
+
+    private void lookUp(Consumer<Contact> found, BiConsumer<Call, Throwable> onFailed) {
         Set<Contact> all = new HashSet<>();
         Consumer<Contact> each = contact -> {
             Objects.requireNonNull(contact, "a backend returned a null contact");
@@ -94,57 +117,24 @@ public final class DiscoveryChain {
                 found.accept(contact);
             }
         };
-        LookUp direct = (target, sink) -> {
+        SerializedBackend.BackendCall direct = target -> {
             if (target instanceof IncrementalDiscovery incremental) {
-                incremental.report(sink);
+                incremental.report(each);
             } else {
-                target.contacts().forEach(sink);
+                target.contacts().forEach(each);
             }
         };
         for (SerializedBackend backend : backends) {
             if (!registries.contains(backend)) {
-                lookUp(new Call(backend, "look-up of contacts"), direct, each, failed);
+                invoke(new Call(backend, "look-up of contacts"), direct, onFailed);
             }
         }
         for (SerializedBackend backend : backends) {
             if (backend.backend() instanceof IncrementalDiscovery incremental) {
-                lookUp(
-                        new Call(backend, "look-up of DNS names"),
-                        (target, sink) -> incremental.resolve(sink),
-                        each,
-                        failed);
+                invoke(new Call(backend, "look-up of DNS names"), target -> incremental.resolve(each), onFailed);
             }
         }
-        registries.forEach(registry -> lookUp(new Call(registry, "look-up of contacts"), direct, each, failed));
-        return failed;
-    }
-
-    private void lookUp(Call call, LookUp lookUp, Consumer<Contact> each, Map<String, String> failed) {
-        invoke(call.backend(), call.operation(), failed, target -> {
-            List<Contact> contacts = new ArrayList<>();
-            lookUp.run(target, each.andThen(contact -> {
-                if (contacts.size() < MAX_CONTACTS) {
-                    contacts.add(contact);
-                }
-            }));
-            remember(call, contacts);
-        });
-    }
-
-    private void remember(Call call, List<Contact> contacts) {
-        synchronized (listed) {
-            listed.put(call, contacts);
-            lastContacts = listed.values().stream()
-                    .flatMap(List::stream)
-                    .distinct()
-                    .limit(MAX_CONTACTS)
-                    .toList();
-        }
-    }
-
-    /** What {@link #contacts} has found last. A backend that fails keeps its earlier contacts. Does not block. */
-    public List<Contact> lastContacts() {
-        return lastContacts;
+        registries.forEach(registry -> invoke(new Call(registry, "look-up of contacts"), direct, onFailed));
     }
 
     /** Whether a backend may list a node that does not list this one, as a directory or a registry never does. */
@@ -320,9 +310,17 @@ public final class DiscoveryChain {
             String operation,
             Map<String, String> failed,
             SerializedBackend.BackendCall call) {
-        Call key = new Call(backend, operation);
-        if (EarlyReads.allowIn(
-                () -> ApplicationCode.run(() -> backend.invoke(call), failure -> onFailed(key, failure, failed)))) {
+        invoke(new Call(backend, operation), call, (key, failure) -> onFailed(key, failure, failed));
+    }
+
+    private void invoke(Call key, SerializedBackend.BackendCall call, BiConsumer<Call, Throwable> onFailed) {
+        Consumer<Throwable> handler = failure -> {
+            if (failure instanceof Error error && isBuiltIn(key.backend().backend())) {
+                throw error;
+            }
+            onFailed.accept(key, failure);
+        };
+        if (EarlyReads.allowIn(() -> ApplicationCode.run(() -> key.backend().invoke(call), handler))) {
             failures.remove(key);
         }
         // An interrupt was meant for this backend, even if it came too late; the next one has its own time.
@@ -330,12 +328,8 @@ public final class DiscoveryChain {
     }
 
     private void onFailed(Call call, Throwable failure, Map<String, String> failed) {
-        DiscoveryBackend backend = call.backend().backend();
-        if (failure instanceof Error error && isBuiltIn(backend)) {
-            throw error;
-        }
-        String name = backend.name();
-        String reason = call.operation() + " failed: " + FileProblem.of(failure);
+        String name = call.backend().backend().name();
+        String reason = call.reason(failure);
         failed.put(name, reason);
         boolean lasting = failures.containsKey(call) || call.operation().equals(ANNOUNCEMENT);
         String fix = ProcessLimit.remedy(failure)
@@ -346,11 +340,6 @@ public final class DiscoveryChain {
                     .addKeyValue("sourceName", name)
                     .log("Discovery backend '{}': {}", name, LogSafeText.of(reason));
         }
-    }
-
-    @FunctionalInterface
-    private interface LookUp {
-        void run(DiscoveryBackend backend, Consumer<Contact> found) throws IOException;
     }
 
     @FunctionalInterface

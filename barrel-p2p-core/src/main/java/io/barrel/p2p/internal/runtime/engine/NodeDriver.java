@@ -57,6 +57,7 @@ import io.barrel.p2p.internal.runtime.join.ContactFinder;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
 import io.barrel.p2p.internal.runtime.join.RegistryMonitor;
 import io.barrel.p2p.internal.runtime.join.SeedRedial;
+import io.barrel.p2p.internal.runtime.join.SeedTable;
 import io.barrel.p2p.internal.runtime.link.ChannelGc;
 import io.barrel.p2p.internal.runtime.link.DialProber;
 import io.barrel.p2p.internal.runtime.link.LinkRenewal;
@@ -186,24 +187,19 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.backoffReporter = new BackoffReporter(self());
         this.pendingLeaves = new PendingLeaves(loop);
         Function<NodeId, Optional<Peer>> linked = node -> links.link(node).map(LinkView::peer);
+        SeedTable seeds = new SeedTable(context::self, roster(), loop::now);
+        ContactFinder finder = new ContactFinder(seeds, loop, threads.discovery, this::dial, linked);
         this.redial = new SeedRedial(
-                self(),
-                roster(),
-                new SeedRedial.Ports(
-                        loop::now,
-                        context.discovery::lastContacts,
-                        linked,
-                        this::dial,
-                        seed -> feed(new MembershipInput.SeedReached(seed))));
+                seeds, finder, context.discovery::poll, seed -> feed(new MembershipInput.SeedReached(seed)));
         this.contacts = new JoinCoordinator(
                 self(),
                 loop,
                 context.discovery::contacts,
                 context.discovery.adviceWhenAlone(context.data.path()),
-                new ContactFinder(context::self, loop, threads.discovery, this::dial, linked),
+                finder,
                 redial,
                 machine.membership(),
-                machine.roster().view(),
+                seeds,
                 this::feed,
                 this::onContactsExhausted);
         this.registry = context.discovery

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.base.concurrent.Tasks;
-import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
@@ -10,22 +9,20 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,24 +56,24 @@ public final class ContactFinder {
     /** The most dials in flight: as many as a search can start within one dial timeout. */
     private static final int MAX_IN_FLIGHT = (int) (BURST * DIAL_TIMEOUT / BURST_STAGGER);
 
-    private static final long SKIP_SELF_MILLIS = 300_000;
+    /** When an address that has led to this node is dialled again: a name or a load balancer may lead elsewhere then. */
+    static final long SKIP_SELF_MILLIS = 10_000;
+
     private static final long SKIP_FOREIGN_MILLIS = 30_000;
-    private static final int MAX_SKIPPED_ADDRESSES = 64;
-    private static final int MAX_REACHED_ADDRESSES = 1_024;
 
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|::1");
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.ContactFinder");
 
-    private final Supplier<Peer> self;
+    private final SeedTable table;
     private final Loop loop;
     private final ExecutorService worker;
     private final Consumer<DialRequest> dialler;
     private final Function<NodeId, Optional<Peer>> linked;
-    private final Map<DialRequest, Search> searches = new HashMap<>();
-    private final Map<PeerAddress, Long> ownAddresses = new LruMap<>(MAX_SKIPPED_ADDRESSES);
-    private final Map<PeerAddress, Long> foreignAddresses = new LruMap<>(MAX_SKIPPED_ADDRESSES);
-    private final Set<PeerAddress> reachedAddresses = Collections.newSetFromMap(new LruMap<>(MAX_REACHED_ADDRESSES));
+    private final Map<DialRequest, Dial> dials = new HashMap<>();
+    private boolean reachedAny;
+
+    private record Dial(Contact contact, Consumer<Peer> onAnswered, Consumer<DialFailure> onFailed) {}
 
     /** Where contacts come from; may block. */
     public interface Source {
@@ -93,17 +90,17 @@ public final class ContactFinder {
     /**
      * Creates a finder without a search.
      *
-     * @param self this node, with its current address
+     * @param table gets the result of each dial
      * @param dialler starts a dial, whose result is passed to {@link #linkUp} or {@link #dialFailed}
      * @param linked the peer of that name if a link to it is up
      */
     public ContactFinder(
-            Supplier<Peer> self,
+            SeedTable table,
             Loop loop,
             ExecutorService worker,
             Consumer<DialRequest> dialler,
             Function<NodeId, Optional<Peer>> linked) {
-        this.self = self;
+        this.table = table;
         this.loop = loop;
         this.worker = worker;
         this.dialler = dialler;
@@ -119,9 +116,19 @@ public final class ContactFinder {
      */
     ContactAttempts find(
             Source source, Predicate<Contact> skip, Consumer<Peer> onReached, Consumer<ContactAttempts> onExhausted) {
-        Search search = new Search(skip, onReached, onExhausted);
+        return find(source, skip, onReached, onExhausted, listed -> {});
+    }
+
+    /** As above; {@code onListed} gets all contacts when the look-up ends, even if the search has ended before. */
+    ContactAttempts find(
+            Source source,
+            Predicate<Contact> skip,
+            Consumer<Peer> onReached,
+            Consumer<ContactAttempts> onExhausted,
+            Consumer<List<Contact>> onListed) {
+        Search search = new Search(skip, onReached, onExhausted, onListed);
         try {
-            Future<?> task = worker.submit(() -> lookUp(source, search));
+            Future<?> task = worker.submit(() -> ask(source, search));
             loop.schedule(() -> task.cancel(true), LOOKUP_INTERRUPT_AFTER);
             loop.schedule(
                     () -> search.onLookupDone(Map.of("discovery", "it took longer than " + LOOKUP_TIMEOUT + " ms")),
@@ -133,14 +140,19 @@ public final class ContactFinder {
         return search.attempts;
     }
 
+    /** Looks up the contacts without dialling them; reports once, on the loop, never within this call. */
+    void lookUp(Source source, Consumer<List<Contact>> onListed) {
+        find(source, any -> true, none -> {}, tried -> {}, onListed);
+    }
+
     /** Asks the source for contacts, and passes them to the search. On the worker. */
-    private void lookUp(Source source, Search search) {
+    private void ask(Source source, Search search) {
         try {
             Map<String, String> failures = source.contacts(contact -> runOnLoop(() -> search.add(contact)));
             runOnLoop(() -> search.onLookupDone(failures));
         } catch (IOException | RuntimeException e) {
             log.atWarn()
-                    .addKeyValue("node", self.get().node())
+                    .addKeyValue("node", table.self().node())
                     .setCause(e)
                     .log("Looking for contacts failed: a discovery backend threw an exception");
             runOnLoop(() -> search.onLookupDone(Map.of("discovery", String.valueOf(e.getMessage()))));
@@ -154,67 +166,49 @@ public final class ContactFinder {
         Tasks.executeOrDrop(loop, event);
     }
 
-    /**
-     * Whether an earlier search has ended with the contact at this address; the last 1,024 are remembered. A contact
-     * that responded after another one does not count: this node has not joined through it, and it may be in another
-     * network partition.
-     */
-    boolean hasReached(PeerAddress address) {
-        return reachedAddresses.contains(address);
-    }
-
     /** Whether any search has ended with a contact. */
     boolean hasReachedAny() {
-        return !reachedAddresses.isEmpty();
+        return reachedAny;
     }
 
-    /** Whether one of the searches has started that dial, and waits for its result. */
-    boolean isDialling(DialRequest dial) {
-        return searches.containsKey(dial);
+    /** Dials a contact. A link to the node {@code expected} there counts as its answer, within this call. */
+    void dial(Contact contact, Optional<NodeId> expected, Consumer<Peer> onAnswered, Consumer<DialFailure> onFailed) {
+        expected.flatMap(linked).ifPresentOrElse(onAnswered, () -> {
+            DialRequest request = new DialRequest(contact.address(), contact.node(), 0, false, DIAL_TIMEOUT);
+            dials.put(request, new Dial(contact, onAnswered, onFailed));
+            dialler.accept(request);
+        });
     }
 
-    /** A link came up; does nothing unless one of the searches dialled it. */
-    void linkUp(Link link, DialRequest dial) {
-        Search search = searches.remove(dial);
-        if (search != null) {
-            search.reached(dial.address(), new Peer(link.peer(), link.session().address()));
+    /** A link came up; does nothing unless it was dialled here. */
+    void linkUp(Link link, DialRequest request) {
+        Dial dial = dials.remove(request);
+        if (dial != null) {
+            table.onAnswered(dial.contact(), link.peer());
+            dial.onAnswered().accept(new Peer(link.peer(), link.session().address()));
         }
     }
 
-    /** A dial failed; does nothing unless one of the searches started it. */
-    void dialFailed(DialRequest dial, DialFailure failure) {
-        Search search = searches.remove(dial);
-        if (search == null) {
-            return;
+    /** A dial failed; does nothing unless it was started here. */
+    void dialFailed(DialRequest request, DialFailure failure) {
+        Dial dial = dials.remove(request);
+        if (dial != null) {
+            log.atDebug()
+                    .addKeyValue("node", table.self().node())
+                    .log("Contact not reached: {} failed: {}", request, failure.detail());
+            table.onFailed(dial.contact(), failure);
+            dial.onFailed().accept(failure);
         }
-        if (failure.authentication() == AuthFailure.SELF) {
-            ownAddresses.put(dial.address(), loop.now() + SKIP_SELF_MILLIS);
-        } else if (failure.authentication() == AuthFailure.DATABASE_MISMATCH) {
-            foreignAddresses.put(dial.address(), loop.now() + SKIP_FOREIGN_MILLIS);
-        }
-        search.failed(dial, failure);
-    }
-
-    private boolean isSelf(Contact contact) {
-        Peer local = self.get();
-        return local.node().equals(contact.node())
-                || local.address().equals(contact.address())
-                || isAmong(ownAddresses, contact);
     }
 
     /** A generated name ends with the name of its host, which outlasts a change of that host's address. */
     private boolean isLocal(Contact contact) {
-        Peer local = self.get();
+        Peer local = table.self();
         String host = contact.address().host();
         NodeId node = contact.node();
         return LOOPBACK.matcher(host).matches()
                 || host.equals(local.address().host())
                 || (node != null && node.host().equals(local.node().host()));
-    }
-
-    private boolean isAmong(Map<PeerAddress, Long> skippedUntil, Contact contact) {
-        Long until = skippedUntil.get(contact.address());
-        return until != null && until - loop.now() > 0;
     }
 
     /** One search for a contact. It begins to dial while the look-up is still finding more contacts. */
@@ -224,26 +218,34 @@ public final class ContactFinder {
         private final Predicate<Contact> skip;
         private final Consumer<Peer> onReached;
         private final Consumer<ContactAttempts> onExhausted;
+        private final Consumer<List<Contact>> onListed;
         private final Deque<Contact> remaining = new ArrayDeque<>();
-        private final Map<DialRequest, Contact> inFlight = new HashMap<>();
+        private final List<Contact> listed = new ArrayList<>();
+        private int inFlight;
         private boolean lookupDone;
         private boolean done;
         private long firstDial = -1;
         /** Whether the next contact must wait for the stagger delay. */
         private boolean staggering;
 
-        Search(Predicate<Contact> skip, Consumer<Peer> onReached, Consumer<ContactAttempts> onExhausted) {
+        Search(
+                Predicate<Contact> skip,
+                Consumer<Peer> onReached,
+                Consumer<ContactAttempts> onExhausted,
+                Consumer<List<Contact>> onListed) {
             this.skip = skip;
             this.onReached = onReached;
             this.onExhausted = onExhausted;
+            this.onListed = onListed;
         }
 
         void add(Contact contact) {
-            if (isSelf(contact)) {
+            listed.add(contact);
+            if (table.isSelf(contact) || table.failure(contact, SKIP_SELF_MILLIS) == AuthFailure.SELF) {
                 attempts.foundSelf();
                 return;
             }
-            if (isAmong(foreignAddresses, contact)) {
+            if (table.failure(contact, SKIP_FOREIGN_MILLIS) == AuthFailure.DATABASE_MISMATCH) {
                 attempts.foundForeign();
                 return;
             }
@@ -263,12 +265,13 @@ public final class ContactFinder {
                 lookupDone = true;
                 failures.forEach(attempts::lookupFailed);
                 endIfExhausted();
+                onListed.accept(List.copyOf(listed));
             }
         }
 
         private void next() {
             boolean silent = firstDial >= 0 && loop.now() - firstDial >= BURST_AFTER;
-            dial(silent ? BURST : 1);
+            dialNext(silent ? BURST : 1);
             staggering = !done;
             if (staggering) {
                 loop.schedule(this::onStaggerElapsed, silent ? BURST_STAGGER : STAGGER);
@@ -283,51 +286,40 @@ public final class ContactFinder {
             }
         }
 
-        private void dial(int max) {
-            for (int i = 0; i < max && !done && !remaining.isEmpty() && inFlight.size() < MAX_IN_FLIGHT; i++) {
-                dial(remaining.remove());
+        private void dialNext(int max) {
+            for (int i = 0; i < max && !done && !remaining.isEmpty() && inFlight < MAX_IN_FLIGHT; i++) {
+                if (firstDial < 0) {
+                    firstDial = loop.now();
+                }
+                Contact contact = remaining.remove();
+                inFlight++;
+                dial(
+                        contact,
+                        Optional.ofNullable(contact.node()),
+                        peer -> reached(contact, peer),
+                        why -> failed(contact, why));
             }
         }
 
-        private void dial(Contact contact) {
-            NodeId node = contact.node();
-            Optional<Peer> peer = node == null ? Optional.empty() : linked.apply(node);
-            if (peer.isPresent()) {
-                reached(contact.address(), peer.get());
-                return;
-            }
-            if (firstDial < 0) {
-                firstDial = loop.now();
-            }
-            DialRequest dial = new DialRequest(contact.address(), node, 0, false, DIAL_TIMEOUT);
-            inFlight.put(dial, contact);
-            searches.put(dial, this);
-            dialler.accept(dial);
-        }
-
-        void reached(PeerAddress at, Peer contact) {
+        private void reached(Contact contact, Peer peer) {
             if (!done) {
                 done = true;
-                reachedAddresses.add(at);
-                attempts.reached(contact);
-                onReached.accept(contact);
+                reachedAny = true;
+                table.onReached(contact);
+                attempts.reached(peer);
+                onReached.accept(peer);
             }
         }
 
-        void failed(DialRequest dial, DialFailure why) {
-            Contact contact = inFlight.remove(dial);
-            if (contact != null) {
-                attempts.failed(contact, isLocal(contact), why);
-            }
-            log.atDebug()
-                    .addKeyValue("node", self.get().node())
-                    .log("Contact not reached: {} failed: {}", dial, why.detail());
-            dial(1);
+        private void failed(Contact contact, DialFailure why) {
+            inFlight--;
+            attempts.failed(contact, isLocal(contact), why);
+            dialNext(1);
             endIfExhausted();
         }
 
         private void endIfExhausted() {
-            if (!done && lookupDone && remaining.isEmpty() && inFlight.isEmpty()) {
+            if (!done && lookupDone && remaining.isEmpty() && inFlight == 0) {
                 done = true;
                 onExhausted.accept(attempts);
             }

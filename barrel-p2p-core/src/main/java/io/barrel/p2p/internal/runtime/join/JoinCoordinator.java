@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.discovery.Contact;
-import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Link;
@@ -9,19 +8,15 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.hyparview.HyParView;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
-import io.barrel.p2p.internal.protocol.swim.RosterView;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.membership.Views;
-import io.barrel.p2p.roster.Member;
-import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import io.barrel.p2p.wire.PeerAddress;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +42,7 @@ public final class JoinCoordinator {
     private final SeedRedial redial;
     private final PendingJoins joins;
     private final HyParView membership;
-    private final RosterView roster;
+    private final SeedTable table;
     private final Consumer<MembershipInput> feed;
     private final ExhaustionListener exhausted;
     private final String adviceWhenAlone;
@@ -99,7 +94,7 @@ public final class JoinCoordinator {
             ContactFinder finder,
             SeedRedial redial,
             HyParView membership,
-            RosterView roster,
+            SeedTable table,
             Consumer<MembershipInput> feed,
             ExhaustionListener exhausted) {
         this.exhausted = exhausted;
@@ -110,7 +105,7 @@ public final class JoinCoordinator {
         this.redial = redial;
         this.joins = new PendingJoins(loop);
         this.membership = membership;
-        this.roster = roster;
+        this.table = table;
         this.feed = feed;
         this.adviceWhenAlone = adviceWhenAlone;
     }
@@ -171,24 +166,14 @@ public final class JoinCoordinator {
         joins.onLinkLost(node);
     }
 
-    /** Passes a link that this node has dialled to the search that waits for it. */
+    /** Passes on a link that this node has dialled. */
     public void linkUp(Link link, DialRequest dial) {
-        if (isOfContact(dial)) {
-            redial.onAnswered(dial, new Peer(link.peer(), link.session().address()));
-        }
         finder.linkUp(link, dial);
     }
 
-    /** Passes a failed dial to the search that started it. */
+    /** Passes on a failed dial. */
     public void dialFailed(DialRequest dial, DialFailure failure) {
-        if (isOfContact(dial)) {
-            redial.onFailed(dial, failure);
-        }
         finder.dialFailed(dial, failure);
-    }
-
-    private boolean isOfContact(DialRequest dial) {
-        return finder.isDialling(dial) || redial.isDialling(dial);
     }
 
     /** Joins through the first contact of a source that answers. */
@@ -236,36 +221,32 @@ public final class JoinCoordinator {
 
     /** Tries the contacts that are no members, because they may have restarted or be in another network partition. */
     public void seekMissingContacts() {
-        seekUnknownContact(found -> {
-            Map<String, String> failures = source.contacts(found);
-            // Outside the search, which ends with the first answer: a node that has left answers for as long as it
-            // runs.
-            Tasks.executeOrDrop(loop, () -> redial.dialMissing(finder::hasReached, membership::knows));
-            return failures;
-        });
+        // Those that were reached before are dialled outside the search, which ends with the first answer: a node that
+        // has left answers for as long as it runs.
+        seekUnknownContact(listed -> redial.dialMissing(listed, seed -> table.wasReached(seed) && !isInOverlay(seed)));
     }
 
     /** Tries a contact that was never reached and is not a member. */
     public void seekUnknownContact() {
-        seekUnknownContact(source);
+        seekUnknownContact(listed -> {});
     }
 
-    private void seekUnknownContact(ContactFinder.Source from) {
-        Set<NodeId> names = new HashSet<>();
-        Set<PeerAddress> addresses = new HashSet<>();
-        for (Member member : roster.withStatus(MemberStatus.ALIVE)) {
-            names.add(member.node());
-            addresses.add(member.address());
-        }
-        Predicate<Contact> alreadyReached = contact -> finder.hasReached(contact.address())
-                || addresses.contains(contact.address())
-                || matches(contact, node -> names.contains(node) || membership.knows(node));
+    private void seekUnknownContact(Consumer<List<Contact>> onListed) {
+        Function<Contact, Optional<NodeId>> memberAt = table.members();
+        Predicate<Contact> isKnown =
+                contact -> table.wasReached(contact) || memberAt.apply(contact).isPresent() || isInOverlay(contact);
         Consumer<Peer> onReached = contact -> feed.accept(new MembershipInput.ContactReached(contact));
-        finder.find(from, alreadyReached, onReached, tried -> {
+        Consumer<ContactAttempts> onExhausted = tried -> {
             log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", tried.known());
             beyondNeighbours = tried.snapshot();
             exhausted.onExhausted(false, tried.refusals());
-        });
+        };
+        finder.find(source, isKnown, onReached, onExhausted, onListed);
+    }
+
+    /** Whether the contact is in a view or remembered as lost, so that the overlay dials it itself. */
+    private boolean isInOverlay(Contact contact) {
+        return table.nameOf(contact).filter(membership::knows).isPresent();
     }
 
     /**

@@ -45,7 +45,8 @@ class ContactFinderTests {
     private final List<DialRequest> dials = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private Optional<Peer> linked = Optional.empty();
-    private final ContactFinder finder = new ContactFinder(() -> SELF, loop, worker, dials::add, node -> linked);
+    private final SeedTable table = new SeedTable(() -> SELF, new FakeRoster(), loop::now);
+    private final ContactFinder finder = new ContactFinder(table, loop, worker, dials::add, node -> linked);
 
     @Test
     void triesOneAfterTheOtherAndTheNextAtOnceWhenOneFails() {
@@ -167,7 +168,7 @@ class ContactFinderTests {
 
         assertThat(dials).hasSize(1);
         assertThat(events.get(1)).startsWith("nobody of 0");
-        loop.advance(300_000);
+        loop.advance(10_000);
         find(new Contact(null, address(8)));
         assertThat(dials).hasSize(2);
     }
@@ -180,8 +181,8 @@ class ContactFinderTests {
 
         assertThat(dials).isEmpty();
         assertThat(events).containsExactly("reached a@test");
-        assertThat(finder.hasReached(address(2))).isTrue();
-        assertThat(finder.hasReached(address(3))).isFalse();
+        assertThat(table.wasReached(contact("a", 2))).isTrue();
+        assertThat(table.wasReached(contact("b", 3))).isFalse();
     }
 
     @Test
@@ -192,8 +193,8 @@ class ContactFinderTests {
         dials.forEach(dial -> finder.linkUp(FakeLink.to(NodeId.of("any@test")), dial));
 
         assertThat(events).containsExactly("reached any@test");
-        assertThat(finder.hasReached(address(2))).isTrue();
-        assertThat(finder.hasReached(address(3))).isFalse();
+        assertThat(table.wasReached(contact("a", 2))).isTrue();
+        assertThat(table.wasReached(contact("b", 3))).isFalse();
     }
 
     @Test

@@ -5,20 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
-import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.internal.io.link.FakeLink;
+import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.Roster;
-import io.barrel.p2p.roster.Suspicion;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
-import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Queue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,59 +33,98 @@ class SeedRedialTests {
     private static final PeerAddress BALANCER = new PeerAddress("balancer", 9_100);
     private static final DialFailure SILENCE = new DialFailure(DialFailure.Kind.UNREACHABLE, null, "nothing answered");
 
-    private final Members roster = new Members();
+    private final FakeRoster roster = new FakeRoster();
     private final List<Contact> seeds = new ArrayList<>(List.of(new Contact(null, BALANCER)));
     private final List<DialRequest> dials = new ArrayList<>();
     private final List<Peer> joins = new ArrayList<>();
-    private final SeedRedial redial = new SeedRedial(
-            SELF.node(),
-            roster,
-            new SeedRedial.Ports(() -> this.now, () -> seeds, node -> Optional.empty(), dials::add, joins::add));
-    private long now;
+    private final ManualLoop loop = new ManualLoop();
+    private final Queue<Runnable> lookUps = new ArrayDeque<>();
+    private final SeedTable table = new SeedTable(() -> SELF, roster, loop::now);
+
+    /** Has no thread: the test runs the queued look-ups. */
+    private final ExecutorService worker = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
+        @Override
+        public void execute(Runnable lookUp) {
+            lookUps.add(lookUp);
+        }
+    };
+
+    private final ContactFinder finder = new ContactFinder(table, loop, worker, dials::add, node -> Optional.empty());
+    private final SeedRedial redial = new SeedRedial(table, finder, this::list, joins::add);
 
     SeedRedialTests() {
         roster.set(SELF, MemberStatus.ALIVE);
+        redial.dialMissing(seeds, seed -> false);
     }
 
     @Test
     void seedNodeBehindALoadBalancerCountsAsTheMemberThatAnsweredThere() {
         roster.set(SEED, MemberStatus.ALIVE);
         tick(2);
-        redial.onAnswered(dials.remove(0), SEED);
+        finder.linkUp(FakeLink.to(SEED.node()), dials.remove(0));
 
         tick(60);
-        redial.dialMissing(address -> true, node -> false);
+        redial.dialMissing(seeds, seed -> true);
         assertThat(dials).isEmpty();
         assertThat(joins).isEmpty();
 
         roster.set(SEED, MemberStatus.LEFT);
         tick(1);
-        redial.onAnswered(dials.remove(0), SEED);
-        assertThat(joins).containsExactly(SEED);
+        finder.linkUp(FakeLink.to(SEED.node()), dials.remove(0));
+        assertThat(joins).extracting(Peer::node).containsExactly(SEED.node());
     }
 
     @Test
-    void nodeThatHasFoundItselfAtAnAddressIsALiveSeedNode() {
-        tick(1);
-        redial.onFailed(dials.remove(0), failure(AuthFailure.SELF));
-        seeds.add(new Contact(null, SEED.address()));
+    void addressThatHasLedToThisNodeIsDialledAgainEveryTenSeconds() {
+        for (int seconds : new int[] {1, 1, 10, 10}) {
+            tick(seconds - 1);
+            assertThat(dials).isEmpty();
+            tick(1);
+            finder.dialFailed(dials.remove(0), failure(AuthFailure.SELF));
+        }
 
-        tick(60);
+        tick(10);
+        finder.linkUp(FakeLink.to(SEED.node()), dials.remove(0));
 
+        assertThat(joins).hasSize(1);
+    }
+
+    @Test
+    void nextLookUpWaitsForOneThatHangsUntilItsTimeout() {
+        for (int second = 0; second < 15; second++) {
+            redial.tick(loop.now());
+            loop.advance(SeedRedial.TICK_MILLIS);
+        }
+
+        assertThat(lookUps).hasSize(2);
         assertThat(dials).isEmpty();
+    }
+
+    @Test
+    void refusalIsForgottenOnceTheSeedNodeIsAMember() {
+        seeds.set(0, new Contact(null, SEED.address()));
+        tick(1);
+        finder.dialFailed(dials.remove(0), failure(AuthFailure.COOKIE_MISMATCH));
+        roster.set(SEED, MemberStatus.ALIVE);
+        tick(2);
+
+        roster.set(SEED, MemberStatus.LEFT);
+        tick(1);
+
+        assertThat(dials).hasSize(1);
     }
 
     @Test
     void silenceAfterARefusalResumesTheFastPace() {
         tick(1);
-        redial.onFailed(dials.remove(0), failure(AuthFailure.COOKIE_MISMATCH));
+        finder.dialFailed(dials.remove(0), failure(AuthFailure.COOKIE_MISMATCH));
         tick(120);
-        redial.dialMissing(address -> true, node -> false);
+        redial.dialMissing(seeds, seed -> true);
         assertThat(dials).isEmpty();
 
         tick(5);
-        redial.dialMissing(address -> true, node -> false);
-        redial.onFailed(dials.remove(0), SILENCE);
+        redial.dialMissing(seeds, seed -> true);
+        finder.dialFailed(dials.remove(0), SILENCE);
         tick(60);
 
         assertThat(dials).hasSize(1);
@@ -102,45 +145,21 @@ class SeedRedialTests {
 
     private void tick(int seconds) {
         for (int i = 0; i < seconds; i++) {
-            now += SeedRedial.TICK_MILLIS;
-            redial.tick(now);
+            loop.advance(SeedRedial.TICK_MILLIS);
+            redial.tick(loop.now());
+            while (!lookUps.isEmpty()) {
+                lookUps.remove().run();
+            }
+            loop.advance(0);
         }
+    }
+
+    private Map<String, String> list(Consumer<Contact> found) {
+        seeds.forEach(found);
+        return Map.of();
     }
 
     private static DialFailure failure(AuthFailure reason) {
         return new DialFailure(DialFailure.Kind.AUTHENTICATION, reason, reason.word());
-    }
-
-    private static final class Members implements Roster {
-
-        private final Map<NodeId, Member> members = new TreeMap<>();
-
-        void set(Peer peer, MemberStatus status) {
-            members.put(
-                    peer.node(),
-                    new Member(peer.node(), 1, status, peer.address(), Map.of(), Instant.EPOCH, null, null, null));
-        }
-
-        @Override
-        public List<Member> members() {
-            return List.copyOf(members.values());
-        }
-
-        @Override
-        public int count(MemberStatus status) {
-            return (int) members.values().stream()
-                    .filter(member -> member.status() == status)
-                    .count();
-        }
-
-        @Override
-        public Optional<Member> member(NodeId node) {
-            return Optional.ofNullable(members.get(node));
-        }
-
-        @Override
-        public List<Suspicion> suspicions() {
-            return List.of();
-        }
     }
 }

@@ -23,6 +23,7 @@ public final class MemoryNetwork {
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
     private final Map<PeerAddress, MemoryTransport> bound = new HashMap<>();
+    private final Map<PeerAddress, PeerAddress> aliases = new HashMap<>();
     private final Set<HostPair> cuts = new HashSet<>();
     private Consumer<DialRequest> dialObserver = dial -> {};
     private double loss;
@@ -58,6 +59,11 @@ public final class MemoryNetwork {
     /** A host with that address and a disk, which another host may have used before. */
     public MemoryHost host(PeerAddress address, MemoryStore disk) {
         return new MemoryHost(this, address, disk, random.split());
+    }
+
+    /** From now on dials of {@code name} reach {@code host}, as with a host name or a load balancer. */
+    public void alias(PeerAddress name, PeerAddress host) {
+        aliases.put(name, host);
     }
 
     /** Sets the share of packets that is lost, 0 to 1. */
@@ -130,7 +136,7 @@ public final class MemoryNetwork {
 
     @Nullable
     MemoryTransport at(PeerAddress address) {
-        return bound.get(address);
+        return bound.get(aliases.getOrDefault(address, address));
     }
 
     /**
