@@ -244,9 +244,9 @@ public final class JoinCoordinator {
         finder.find(source, isKnown, onReached, onExhausted, onListed);
     }
 
-    /** Whether the contact is in a view or remembered as lost, so that the overlay dials it itself. */
+    /** Whether the contact names a node that is in a view or remembered as lost, which the overlay dials itself. */
     private boolean isInOverlay(Contact contact) {
-        return table.nameOf(contact).filter(membership::knows).isPresent();
+        return matches(contact, membership::knows);
     }
 
     /**

@@ -114,7 +114,7 @@ public final class SeedRedial {
         missing.removeIf(isChosen.negate());
         Collections.rotate(missing, -dialled);
         missing.stream().limit(MAX_DIALS).forEach(this::dial);
-        dialled += MAX_DIALS;
+        dialled += Math.min(MAX_DIALS, missing.size());
     }
 
     private boolean leadsToSelf(Contact seed) {
