@@ -4,6 +4,7 @@ import static io.barrel.p2p.test.DatabaseCluster.content;
 import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
@@ -89,6 +90,7 @@ class ForeignClusterTests {
         TestNode late = cluster.start(false);
         nodes.partition(late);
         late.p2p().schedules().schedule("report", Recurrence.every(Duration.ofSeconds(5)), occurrence -> {});
+        nodes.advance(StartConfig.DEFAULT.bootstrapTimeout());
         cluster.awaitReady(late);
         nodes.advance(WHILE);
 

@@ -152,7 +152,7 @@ class JoiningTests {
                 .containsOnlyKeys("10.0.0.1:9100", "b@10.0.0.3 at 10.0.0.3:9100")
                 .containsValue("nothing answered within 3000 ms");
         advance(3_600);
-        assertThat(log.messages(Level.WARN)).hasSize(1);
+        assertThat(log.messages(Level.WARN)).hasSize(2).last().asString().contains("waited in vain");
 
         start(node(C, hub), hub);
         advance(15);
@@ -235,7 +235,9 @@ class JoiningTests {
         assertThat(b.synchronization().status().hasBeenSynchronized()).isFalse();
 
         a.stop();
-        advance(120);
+        advance(360);
+        assertThat(b.synchronization().status().isSynchronized()).isFalse();
+        advance(30);
         assertThat(b.synchronization().status().isSynchronized()).isTrue();
     }
 

@@ -3,9 +3,8 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.discovery.FileDiscovery;
-import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.testsupport.LogCapture;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class OnlySeedRestartTests {
 
-    private static final Duration WAIT = ClaimConfig.DEFAULT.arrivalTimeout();
+    private static final Duration WAIT = StartConfig.DEFAULT.bootstrapTimeout();
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -65,37 +64,25 @@ class OnlySeedRestartTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void waitsOnceAndWithoutAProblemIfNobodyComes(boolean killed) {
-        start(
-                2,
-                node -> node.with(ClaimConfig.builder().arrivalTimeout(MINUTE).build())
-                        .replica(ReplicaConfig.builder()
-                                .tombstoneRetention(Duration.ofHours(1))
-                                .build()));
-        seed.p2p().reminders().schedule("mails", "later", Reminder.in(Duration.ofDays(1)));
-        cluster.advance(SECOND);
+    void waitsOnceIfNobodyComes(boolean killed) {
+        start(2, node -> {});
         end(seed, killed);
         cluster.stop(cluster.node(1));
-        cluster.advance(Duration.ofHours(2));
 
-        try (LogCapture log = new LogCapture("io.barrel.p2p")) {
-            assertThat(restartSeed()).isBetween(MINUTE, MINUTE.plus(SECOND));
-            assertThat(seed.p2p().problems().current()).isEmpty();
-            assertThat(log.warnings()).isEmpty();
-        }
+        assertThat(restartSeed()).isBetween(WAIT, WAIT.plus(SECOND));
+
         end(seed, killed);
         assertThat(restartSeed()).isLessThan(SECOND);
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, true", "10, false"})
-    void startThatEndsBeforeMembersCouldDialLeavesTheWaitToTheNext(int seconds, boolean waitsAgain) {
+    @Test
+    void restartDuringTheWaitDoesNotEndIt() {
         start(2, node -> {});
         cluster.nodes().forEach(cluster::stop);
         cluster.restart(seed);
-        cluster.advance(Duration.ofSeconds(seconds));
+        cluster.advance(MINUTE);
 
-        assertThat(restartSeed().compareTo(WAIT) >= 0).isEqualTo(waitsAgain);
+        assertThat(restartSeed()).isGreaterThanOrEqualTo(WAIT);
     }
 
     @ParameterizedTest
@@ -137,23 +124,35 @@ class OnlySeedRestartTests {
     }
 
     @Test
-    void markerIsEmpty() {
+    void recordHasNamesAndNoAddresses() {
         start(2, node -> {});
 
-        assertThat(marker()).isEmptyFile();
+        assertThat(file("node.served")).content().matches("barrel-p2p members 1\nat \\d+\nn1@test\nn2@test\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void markerOfTheLastReleaseMakesItWaitForAnyMember(boolean memberReturns) throws IOException {
+        start(2, node -> {});
+        Path names = file("node.served");
+        cluster.nodes().forEach(cluster::stop);
+        Files.delete(names);
+        if (memberReturns) {
+            cluster.restart(cluster.node(1));
+        }
+
+        assertThat(restartSeed().compareTo(WAIT) < 0).isEqualTo(memberReturns);
     }
 
     @Test
-    void markerThatCannotBeWrittenFailsNoStartAndNoStop() throws IOException {
+    void recordThatCannotBeUsedFailsNoStartAndNoStop() throws IOException {
         start(1, node -> {});
-        Files.createDirectories(marker().resolve("obstacle"));
+        Files.delete(file("node.served"));
+        Files.createDirectories(file("node.served").resolve("obstacle"));
 
         try (LogCapture log = new LogCapture("io.barrel.p2p")) {
-            cluster.add();
-            cluster.advance(MINUTE);
-            cluster.nodes().forEach(cluster::stop);
             assertThat(restartSeed()).isLessThan(SECOND);
-            assertThat(log.warnings()).singleElement().asString().contains("node.joined cannot be written");
+            assertThat(log.warnings()).anyMatch(line -> line.contains("members cannot be recorded"));
         }
     }
 
@@ -186,11 +185,11 @@ class OnlySeedRestartTests {
     private Duration restartSeed() {
         cluster.restart(seed);
         Duration startedAt = cluster.now();
-        cluster.advanceUntil(() -> seed.p2p().synchronization().status().isSynchronized(), MINUTE.multipliedBy(2));
+        cluster.advanceUntil(() -> seed.p2p().synchronization().status().isSynchronized(), WAIT.plus(MINUTE));
         return cluster.now().minus(startedAt);
     }
 
-    private Path marker() {
-        return seed.p2p().node().orElseThrow().dataDir().resolve("node.joined");
+    private Path file(String name) {
+        return seed.p2p().node().orElseThrow().dataDir().resolve(name);
     }
 }

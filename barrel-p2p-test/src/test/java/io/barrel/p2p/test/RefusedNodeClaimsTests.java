@@ -3,10 +3,12 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.Leader;
+import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
@@ -61,11 +63,13 @@ class RefusedNodeClaimsTests {
     void refusedNodeLeadsWhenItsJobsStopWaiting() {
         start(1);
         TestNode node = refused.get(0);
+        node.p2p().schedules().schedule("report", Recurrence.every(MINUTE), run -> {});
         cluster.advance(MINUTE);
 
         cluster.nodes().subList(0, 3).forEach(cluster::stop);
-        cluster.advanceUntil(() -> node.p2p().leaders().isLeader(ELECTION), MINUTE);
-
+        cluster.advanceUntil(
+                () -> node.p2p().leaders().isLeader(ELECTION),
+                StartConfig.DEFAULT.bootstrapTimeout().plus(MINUTE));
         assertThat(node.p2p().synchronization().status().isSynchronized()).isTrue();
     }
 

@@ -11,6 +11,7 @@ import io.barrel.p2p.backup.ExportOptions;
 import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.backup.ImportResult;
 import io.barrel.p2p.engine.MemoryConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.runtime.engine.BoundTransport;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
@@ -125,6 +126,9 @@ class RestoreTests {
                 .listenPort(address.port())
                 .replica(ReplicaConfig.builder().tombstoneRetention(RETENTION).build())
                 .contactNodes(contacts)
+                .with(StartConfig.builder()
+                        .bootstrapTimeout(Duration.ofSeconds(30))
+                        .build())
                 .build();
         BarrelP2p node = BarrelP2p.create(config, new WithDisk(network.host(address)));
         nodes.add(node);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.engine.JoinAttempts;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.Peer;
@@ -43,16 +44,18 @@ class WrongCookieRolloutTests {
             assertThat(serving).extracting(WrongCookieRolloutTests::attempts).containsOnly(JoinAttempts.NONE);
 
             serving.forEach(cluster::stop);
-            cluster.advanceUntil(() -> isSynchronized(first) && isSynchronized(second), LONG);
+            cluster.advanceUntil(
+                    () -> isSynchronized(first) && isSynchronized(second),
+                    StartConfig.DEFAULT.bootstrapTimeout().plus(LONG));
             assertThat(List.of(attempts(first), attempts(second))).containsOnly(JoinAttempts.NONE);
         }
     }
 
     @Test
-    void oneNodeWithAnotherCookieDoesNotStopTheFirstStartOfTwoOthers() {
+    void oneNodeWithAnotherCookieDoesNotStopTheFirstStartOfTwoOthersWithoutData() {
         try (InMemoryCluster cluster = start(index -> index == 0)) {
-            cluster.add();
-            cluster.add();
+            cluster.add().p2p().usesData(false);
+            cluster.add().p2p().usesData(false);
             cluster.advance(LONG);
 
             assertThat(List.of(cluster.node(1), cluster.node(2))).allMatch(WrongCookieRolloutTests::isSynchronized);

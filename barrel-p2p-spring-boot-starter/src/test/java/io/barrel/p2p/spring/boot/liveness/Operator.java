@@ -150,7 +150,8 @@ final class Operator {
         if (inPlace) {
             return recover(Duration.ofMillis(Kubelet.MAX_BACKOFF_MILLIS));
         }
-        return recover(setup.statefulSet() ? Duration.ZERO : Instance.EMPTY_WAIT);
+        // The first pod of the correction waits for the members that still crash.
+        return recover(setup.statefulSet() && setup.database() ? Duration.ZERO : Instance.EMPTY_WAIT);
     }
 
     private Duration deadMachine() {
