@@ -42,6 +42,7 @@ class ForeignClusterTests {
         TestNode second = cluster.ready(false);
         TestNode foreign = cluster.start(false);
         nodes.partition(foreign);
+        nodes.advance(StartConfig.DEFAULT.bootstrapTimeout());
         cluster.awaitReady(foreign);
         cluster.acknowledge(map(first).put("cleared", "ours"));
         cluster.acknowledge(map(foreign).clear());
