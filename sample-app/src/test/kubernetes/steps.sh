@@ -75,10 +75,10 @@ add_data_source() {
     set_variable SPRING_DATASOURCE_URL "jdbc:postgresql://$(in_url ${NET}1)/postgres?user=shop"
 }
 
-# Only the third choice has this timeout.
+# With a database, no pod waits for this timeout.
 bootstrap_timeout() {
     BOOTSTRAP_TIMEOUT=$1
-    [ $CHOICE != neither ] || set_variable BARREL_P2P_HEALTH_BOOTSTRAPTIMEOUT "$1s"
+    [ $CHOICE = database ] || set_variable BARREL_P2P_HEALTH_BOOTSTRAPTIMEOUT "$1s"
 }
 
 # Usage: apply [OVERLAY]

@@ -1,5 +1,5 @@
 # A pod with the workload's image and a name label of its own, like that of a Job, accepts a write and stops. With the member label,
-# the network policy lets it join. Without that label, it warns at its stop.
+# the network policy lets it join. Without that label, it starts by its bootstrap timeout, and warns at its stop.
 # Variants: database volumes neither
 . "$(dirname "$0")/../control-plane.sh"
 
@@ -8,7 +8,7 @@ start_command() {
     k get "$WORKLOAD" -o json | jq --arg name "$1" --argjson labels "$2" '{apiVersion: "v1", kind: "Pod", spec: .spec.template.spec,
             metadata: {name: $name, labels: ({"app.kubernetes.io/name": "command"} + $labels)}}
         | .spec.volumes = [.spec.containers[0].volumeMounts[] | {name, emptyDir: {}}] | del(.spec.securityContext.fsGroup)
-        | .spec.containers[0].env |= map(select(.name | test("_HEALTH_") | not))' > command.json
+        | .spec.containers[0].env |= map(select(.name | test("_HEALTH_") | not)) + [{name: "BARREL_P2P_HEALTH_BOOTSTRAPTIMEOUT", value: "30s"}]' > command.json
     must create -f command.json
     await 240 ready_are 2 || fail "the command does not start"
 }

@@ -3,6 +3,7 @@
 # Variants: volumes
 . "$(dirname "$0")/../control-plane.sh"
 
+bootstrap_timeout 60
 first_rollout 1
 situation "a pod that is cut off is removed, and returns after the repair"
 block_udp

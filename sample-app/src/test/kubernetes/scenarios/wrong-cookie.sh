@@ -12,12 +12,11 @@ if [ $CHOICE = volumes ]; then
     await 120 ready_are 1 && await 240 alive_are 2 || fail "the new pod does not start"
     rollout_stays_stalled "while the old pod served"
     nothing_is_lost
-    # While the old pod is down, nobody refuses the new one, and the rollout may go on. The repair must accept both cookies.
+    # The old pod is then refused by the new one, so nobody serves until the repair.
     situation "a wrong cookie, and the old pods restart"
     kill_ready_jvms
     sleep 90
     write
-    sed s/COOKIE=/PREVIOUSCOOKIES_0=/ cookie.env >> right.env
 else
     rollout_stays_stalled_also_after_a_restart 2
 fi
