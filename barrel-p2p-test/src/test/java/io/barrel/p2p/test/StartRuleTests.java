@@ -61,6 +61,32 @@ class StartRuleTests {
         assertNothingReturns();
     }
 
+    /** While they wait, the older node drops a tombstone that is later than its own downtime. */
+    @Test
+    void disksOfDifferentAgesStayOutdatedDuringALongWait() {
+        start(3, (node, index) -> {});
+        TestNode last = cluster.node(0);
+        List.of("kept", "first", "second").forEach(key -> map(last).put(key, "v"));
+        for (int index = 1; index <= 2; index++) {
+            cluster.advance(MINUTE);
+            cluster.stop(cluster.node(index));
+            cluster.advance(MINUTE);
+            map(last).remove(index == 1 ? "first" : "second");
+        }
+        cluster.advance(RETENTION.multipliedBy(3));
+        cluster.stop(last);
+
+        restart(1, 2);
+        cluster.advance(TIMEOUT);
+        restart(2);
+        cluster.advance(RETENTION.multipliedBy(2));
+        restart(0);
+        cluster.advance(MINUTE);
+
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(map(node).snapshot()).containsOnlyKeys("kept"));
+    }
+
     @Test
     void emptyNodeBesideOldDisksIsNotReleasedByTheTimeout() {
         scaleThreeToOneAndStop((node, index) -> {});

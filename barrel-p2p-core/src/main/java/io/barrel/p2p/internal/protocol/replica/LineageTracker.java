@@ -172,6 +172,8 @@ final class LineageTracker {
             }
             // Any other peer may have missed the same removals.
             history.onSyncCompleted(peer);
+        } else if (round.withArchive && !peer.full()) {
+            history.shortenDowntime(peer);
         }
         // The peer may have older versions of what was set aside, which the next sync session brings.
         return dropped == 0;

@@ -175,22 +175,31 @@ final class ReplicaHistory {
 
     /**
      * A sync session has completed, so this copy has the removals of another, whose summary may be unknown. Only a copy
-     * of the same origin that ran during a long downtime clears it. One that was down too shortens it to its own.
+     * of the same origin that ran during a long downtime clears it.
      */
     void onSyncCompleted(@Nullable ReplicaSummary peer) {
         if (!wasLong && peer != null && mayHaveMissedRemovalsOf(peer)) {
             outputs.accept(new SyncOutput.Report(new SyncNotice.MergedDespiteHorizon(downSince, peer.horizon())));
         }
-        long before = downSince;
-        if (peer == null || outdatedSince() == 0) {
-            downSince = 0;
-        } else if (peer.lineage() != 0 && !isForeign(peer)) {
-            downSince = peer.outdatedSince() == 0 ? 0 : Math.max(downSince, peer.outdatedSince());
-        }
         compared = true;
-        if (downSince != before) {
+        if (peer != null && outdatedSince() != 0 && (peer.outdatedSince() != 0 || !hasOriginOf(peer))) {
+            shortenDowntime(peer);
+        } else if (downSince != 0) {
+            downSince = 0;
             save();
         }
+    }
+
+    /** This copy has all removals of another, synchronized or not, so it has missed no more than that one has. */
+    void shortenDowntime(ReplicaSummary peer) {
+        if (outdatedSince() != 0 && hasOriginOf(peer) && peer.outdatedSince() > downSince) {
+            downSince = peer.outdatedSince();
+            save();
+        }
+    }
+
+    private boolean hasOriginOf(ReplicaSummary peer) {
+        return peer.lineage() != 0 && !isForeign(peer);
     }
 
     /** This copy has what all recorded members have, so nobody else has run during its downtime. */
