@@ -94,7 +94,8 @@ class BackupTests extends BackupsTest {
         assertThat(failed.toString(StandardCharsets.UTF_8)).contains("begin").doesNotContain("total");
 
         Files.move(backup.path(), backup.path().resolveSibling("damaged-1.db"));
-        assertThat(export(node, ExportOptions.builder().file("damaged-1.db")).lines())
+        assertThat(export(node, ExportOptions.builder().file("damaged-1.db").marks(false))
+                        .lines())
                 .doesNotHaveDuplicates()
                 .hasSizeBetween(270, 299);
     }

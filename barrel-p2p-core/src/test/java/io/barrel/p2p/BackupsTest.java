@@ -34,8 +34,9 @@ abstract class BackupsTest extends LocalNodesTest {
         return lines.toString(StandardCharsets.UTF_8);
     }
 
+    /** Only the lines of the entries. */
     static String export(BarrelP2p node) throws IOException {
-        return export(node, ExportOptions.builder());
+        return export(node, ExportOptions.builder().marks(false));
     }
 
     static ImportResult importLines(BarrelP2p node, String lines, ImportMode mode) throws IOException {

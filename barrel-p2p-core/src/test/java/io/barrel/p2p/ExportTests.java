@@ -90,10 +90,11 @@ class ExportTests extends BackupsTest {
         done(node.maps().map("cleared", MapFormat.TEXT, MapFormat.TEXT).clear());
         done(node.reminders().cancel("t", "cancelled"));
         assertThat(export(node).lines()).hasSize(2);
-        String withRemovals = export(node, ExportOptions.builder().removals(true));
+        String withRemovals =
+                export(node, ExportOptions.builder().removals(true).marks(false));
 
         assertThat(importLines(node, lines, KEEP_VERSIONS))
-                .hasToString("0 imported, 1 unchanged, 4 superseded, 0 expired, 0 refused");
+                .hasToString("0 imported, 1 unchanged, 4 superseded, 0 expired, 0 outdated, 0 refused");
         assertThat(map(node).snapshot()).isEqualTo(Map.of("same", "old", "written", "new"));
 
         BarrelP2p other = ready(start("b"));
@@ -169,7 +170,7 @@ class ExportTests extends BackupsTest {
                 {"map":"m","key":"k","value":"LARGE",OLD}
                 {"map":"m","key":"last","value":"2",OLD}""".replace("OLD", "\"version\":\"2020-01-01T00:00:00Z/0/a@h\"").replace("LARGE", "x".repeat(64_001));
         ImportResult result = importLines(node, lines, KEEP_VERSIONS);
-        assertThat(result).hasToString("2 imported, 0 unchanged, 0 superseded, 1 expired, 14 refused");
+        assertThat(result).hasToString("2 imported, 0 unchanged, 0 superseded, 1 expired, 0 outdated, 14 refused");
         assertThat(result.refusals())
                 .extracting(RefusedLine::toString)
                 .zipSatisfy(

@@ -58,6 +58,10 @@ class ImportChecksTests extends BackupsTest {
         return "{\"total\":" + total + ",\"barrel-p2p-export\":\"end\"}\n";
     }
 
+    private String withoutTime(ExportOptions.Builder options) throws IOException {
+        return export(node, options).replaceFirst("\"snapshotAt\":\"20[^\"]+\",", "");
+    }
+
     private ImportResult load(byte[] file) throws IOException {
         return node.backups().importLines(new ByteArrayInputStream(file), OVERWRITE);
     }
@@ -79,17 +83,16 @@ class ImportChecksTests extends BackupsTest {
     }
 
     @Test
-    void exportIsAsciiAndHasMarksOnRequest() throws IOException {
-        assertThat(export(node, ExportOptions.builder().marks(true))).isEqualTo(BEGIN + end(0));
+    void exportIsAsciiAndHasMarksByDefault() throws IOException {
+        assertThat(withoutTime(ExportOptions.builder())).isEqualTo(BEGIN + end(0));
         assertThat(importLines(node, BEGIN + end(0), KEEP_VERSIONS).refused()).isZero();
 
         importLines(node, WHOLE, KEEP_VERSIONS);
         assertThat(map(node).get("barrel-p2p-export")).contains("\u00e4\ud83d\ude00");
         assertThat(export(node)).isEqualTo(LINES);
-        assertThat(export(node, ExportOptions.builder().marks(true))).isEqualTo(WHOLE);
+        assertThat(withoutTime(ExportOptions.builder())).isEqualTo(WHOLE);
         String backup = node.backups().backup().name();
-        assertThat(export(node, ExportOptions.builder().marks(true).file(backup)))
-                .isEqualTo(WHOLE);
+        assertThat(withoutTime(ExportOptions.builder().file(backup))).isEqualTo(WHOLE);
     }
 
     @Test
@@ -143,7 +146,8 @@ class ImportChecksTests extends BackupsTest {
                 WHOLE.lines().sorted().collect(Collectors.joining("\n")).getBytes(UTF_8),
                 ("{ \"format\": 1, \"barrel-p2p-export\" : \"begin\" }\n" + LINES + end(3)).getBytes(UTF_8),
                 (BEGIN + ENTRY + end(1) + "\ufeff" + BEGIN + ENTRY + ENTRY + end(2)).getBytes(UTF_8))) {
-            assertThat(load(file)).hasToString("3 imported, 0 unchanged, 0 superseded, 0 expired, 0 refused");
+            assertThat(load(file))
+                    .hasToString("3 imported, 0 unchanged, 0 superseded, 0 expired, 0 outdated, 0 refused");
         }
     }
 

@@ -732,7 +732,8 @@ class ReleasedDataTests {
 
     private static List<String> export(BarrelP2p node) throws IOException {
         ByteArrayOutputStream export = new ByteArrayOutputStream();
-        node.backups().export(ExportOptions.builder().removals(true).build(), export);
+        node.backups()
+                .export(ExportOptions.builder().removals(true).marks(false).build(), export);
         return export.toString(StandardCharsets.UTF_8).lines().toList();
     }
 

@@ -62,11 +62,12 @@ public interface Backups {
 
     /**
      * Imports JSON Lines, and returns when the entries are on the disk of this node; they are broadcast to the others.
-     * The node must be synchronized. A line that cannot be imported does not stop the others. An import is not atomic:
+     * The node must be synchronized. A line that is skipped or refused does not stop the others, so check
+     * {@link ImportResult#outdated} and {@link ImportResult#refused}. An import is not atomic:
      * after a failure the lines before it stay imported, and it can be repeated.
      *
-     * <p>Lines that begin with a {@linkplain ExportOptions#marks mark} are first copied to a temporary file beside the
-     * store. Unless they are whole, nothing is imported, and {@link BackupException} is thrown.
+     * <p>The lines are first copied to a temporary file beside the store. If they begin with a {@linkplain
+     * ExportOptions#marks mark} and are not whole, nothing is imported, and {@link BackupException} is thrown.
      *
      * @param lines UTF-8, with or without a byte order mark; not closed
      * @throws IOException if the stream cannot be read

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** What is exported. Immutable; created by {@link #builder()}. */
 public final class ExportOptions {
 
-    /** The values and reminders of the running node, without removals and marks. */
+    /** The values and reminders of the running node, with marks and without removals. */
     public static final ExportOptions DEFAULT = builder().build();
 
     private final @Nullable String file;
@@ -35,8 +35,8 @@ public final class ExportOptions {
     }
 
     /**
-     * Whether a first line gives the format version and a last line the number of entries, so that an import can refuse
-     * an incomplete copy. An export that fails gets no such last line.
+     * Whether a first line gives the format version and a last line the number of entries and their time, so that an
+     * import can refuse an incomplete copy and recognize an old one. An export that fails gets no such last line.
      */
     public boolean marks() {
         return marks;
@@ -47,7 +47,7 @@ public final class ExportOptions {
 
         private @Nullable String file;
         private boolean removals;
-        private boolean marks;
+        private boolean marks = true;
 
         private Builder() {}
 
@@ -63,7 +63,7 @@ public final class ExportOptions {
             return this;
         }
 
-        /** Sets {@link ExportOptions#marks}; false if not set. */
+        /** Sets {@link ExportOptions#marks}; true if not set. */
         public Builder marks(boolean marks) {
             this.marks = marks;
             return this;

@@ -13,6 +13,7 @@ public final class ImportResult {
     private final long unchanged;
     private final long superseded;
     private final long expired;
+    private final long outdated;
     private final long refused;
     private final List<RefusedLine> refusals;
 
@@ -23,11 +24,18 @@ public final class ImportResult {
      */
     @InternalApi
     public ImportResult(
-            long imported, long unchanged, long superseded, long expired, long refused, List<RefusedLine> refusals) {
+            long imported,
+            long unchanged,
+            long superseded,
+            long expired,
+            long outdated,
+            long refused,
+            List<RefusedLine> refusals) {
         this.imported = imported;
         this.unchanged = unchanged;
         this.superseded = superseded;
         this.expired = expired;
+        this.outdated = outdated;
         this.refused = refused;
         this.refusals = refusals;
     }
@@ -52,6 +60,16 @@ public final class ImportResult {
         return expired;
     }
 
+    /**
+     * How many were skipped because they may have been removed since: the cluster lacks them, and has dropped a
+     * tombstone that is newer than both the line and its file. {@link ImportMode#INCLUDE_OUTDATED} imports them.
+     *
+     * @since 0.1.0+10
+     */
+    public long outdated() {
+        return outdated;
+    }
+
     /** How many were refused. A file that is empty, compressed or a backup counts as one refused line. */
     public long refused() {
         return refused;
@@ -65,6 +83,6 @@ public final class ImportResult {
     @Override
     public String toString() {
         return imported + " imported, " + unchanged + " unchanged, " + superseded + " superseded, " + expired
-                + " expired, " + refused + " refused";
+                + " expired, " + outdated + " outdated, " + refused + " refused";
     }
 }

@@ -17,6 +17,7 @@ import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
@@ -27,7 +28,6 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -50,6 +51,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Old backups that are restored, on nodes with real stores under virtual time. */
 @Tag("long")
@@ -149,9 +153,31 @@ class RestoreTests {
     }
 
     private static String export(BarrelP2p node, @Nullable String file) throws IOException {
+        return write(node, ExportOptions.builder().file(file).marks(false));
+    }
+
+    private static String write(BarrelP2p node, ExportOptions.Builder options) throws IOException {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        node.backups().export(ExportOptions.builder().file(file).build(), lines);
+        node.backups().export(options.build(), lines);
         return lines.toString(StandardCharsets.UTF_8);
+    }
+
+    private static ImportResult load(BarrelP2p node, String lines, ImportMode mode) throws IOException {
+        return node.backups().importLines(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), mode);
+    }
+
+    /** The same export as a release without a time in its marks has written it. */
+    private static String withoutTime(String export) {
+        return export.replaceFirst("\"snapshotAt\":\"[^\"]+\",", "");
+    }
+
+    /** Removes a key and a reminder, and waits until their tombstones are gone. */
+    private void removeAndForget(BarrelP2p node) {
+        network.time().advance(MINUTE);
+        done(map(node).remove("removed"));
+        done(node.reminders().cancel("t", "cancelled"));
+        network.time().advance(RETENTION.multipliedBy(3));
+        assertThat(node.synchronization().status().tombstones()).isZero();
     }
 
     /** Writes three keys and a reminder, and a backup of the second node when it has them. */
@@ -200,6 +226,95 @@ class RestoreTests {
             assertThat(map(node).snapshot()).isEqualTo(all);
             assertThat(node.reminders().find("t", "cancelled")).isPresent();
         });
+    }
+
+    @Test
+    void importOfAnOldFileBringsNothingBack() throws IOException {
+        BarrelP2p node = start("a");
+        List<Occurrence> fired = new CopyOnWriteArrayList<>();
+        node.reminders().handle("due", fired::add);
+        done(node.reminders().schedule("due", "finished", Reminder.in(MINUTE.plusSeconds(30))));
+        BackupFile backup = fill(node, node);
+        String marked = write(node, ExportOptions.builder());
+        String unmarked = export(node, null);
+        removeAndForget(node);
+        done(map(node).put("recent", "new"));
+        String exportOfBackup = write(node, ExportOptions.builder().file(backup.name()));
+        String counts = "0 imported, 2 unchanged, 0 superseded, 0 expired, 3 outdated, 0 refused";
+
+        for (String lines : List.of(marked, withoutTime(marked), unmarked, exportOfBackup)) {
+            assertThat(load(node, lines, KEEP_VERSIONS)).as(lines).hasToString(counts);
+        }
+        assertThat(node.backups().importFile(backup.name(), KEEP_VERSIONS)).hasToString(counts);
+        assertThat(load(node, write(node, ExportOptions.builder()) + marked, KEEP_VERSIONS)
+                        .outdated())
+                .isEqualTo(3);
+        String future = "{\"map\":\"m\",\"key\":\"k\",\"value\":\"v\",\"version\":\"2999-01-01T00:00:00Z/0/a@h\"}";
+        assertThat(load(node, unmarked + future, KEEP_VERSIONS).outdated()).isEqualTo(3);
+
+        network.time().advance(MINUTE);
+        assertThat(map(node).snapshot()).containsOnlyKeys("kept", "changed", "recent");
+        assertThat(node.reminders().find("t", "cancelled")).isEmpty();
+        assertThat(fired).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INCLUDE_OUTDATED", "OVERWRITE"})
+    void outdatedLinesAreImportedOnRequest(ImportMode mode) throws IOException {
+        BarrelP2p node = start("a");
+        BarrelP2p other = start("b", node);
+        fill(node, node);
+        String lines = write(node, ExportOptions.builder());
+        removeAndForget(node);
+
+        assertThat(load(node, lines, mode).outdated()).isZero();
+
+        network.time().advance(MINUTE);
+        assertThat(map(other).get("removed")).contains("old");
+        assertThat(other.reminders().find("t", "cancelled")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"export", "backup", "newest line", "newest line between marks"})
+    void oldLinesOfARecentFileAreImported(String timeFrom) throws IOException {
+        BarrelP2p source = start("source");
+        fill(source, source);
+        BarrelP2p target = start("target");
+        removeAndForget(target);
+        assertThat(target.synchronization().status().horizon()).isPresent();
+        if (timeFrom.startsWith("newest line")) {
+            done(map(source).put("changed", "new"));
+        }
+
+        ImportResult result = switch (timeFrom) {
+            case "export" -> load(target, write(source, ExportOptions.builder()), KEEP_VERSIONS);
+            case "newest line" -> load(target, export(source, null), KEEP_VERSIONS);
+            case "backup" -> {
+                Files.copy(source.backups().backup().path(), base.resolve("target/store/copy.db"));
+                yield target.backups().importFile("copy.db", KEEP_VERSIONS);
+            }
+            default -> load(target, withoutTime(write(source, ExportOptions.builder())), KEEP_VERSIONS);
+        };
+
+        assertThat(result.imported()).isEqualTo(4);
+    }
+
+    @Test
+    void newFilesOfANodeThatHasNotCaughtUpCountAsOld() throws IOException {
+        BarrelP2p node = start("a");
+        BackupFile backup = fill(node, node);
+        removeAndForget(node);
+        restore(backup, "stale");
+        BarrelP2p stale = start("stale", List.of("10.0.0.99:9100"));
+        done(map(stale).put("recent", "new"));
+        Files.copy(stale.backups().backup().path(), base.resolve("a/store/copy.db"));
+
+        assertThat(load(node, write(stale, ExportOptions.builder()), KEEP_VERSIONS)
+                        .outdated())
+                .isEqualTo(2);
+        assertThat(node.backups().importFile("copy.db", KEEP_VERSIONS).outdated())
+                .isEqualTo(2);
+        assertThat(map(node).snapshot()).containsOnlyKeys("kept", "changed", "recent");
     }
 
     @Test
@@ -258,9 +373,8 @@ class RestoreTests {
             lines.append("{\"topic\":\"t\",\"name\":\"r\",\"at\":\"2099-01-01T00:00:00Z\",\"payload\":\"%s\"}%n"
                     .formatted(large + "x".repeat(2_000)));
             lines.append("{\"map\":\"m\",\"key\":\"other\",\"removed\":true}");
-            InputStream in = new ByteArrayInputStream(lines.toString().getBytes(StandardCharsets.UTF_8));
 
-            ImportResult result = node.backups().importLines(in, ImportMode.OVERWRITE);
+            ImportResult result = load(node, lines.toString(), ImportMode.OVERWRITE);
             assertThat(result.refusals())
                     .extracting(line -> line.line())
                     .contains(5L, 6L)

@@ -244,9 +244,12 @@ class NamesTests extends ApplicationTest {
         office.label(new Price("milk", 120));
         post("caches/labels", Map.of("key", "tea"));
         post("maps/flags", Map.of("key", "logo", "valueBase64", "/9g="));
-        post(
-                "store/import",
-                Map.of("lines", "{\"map\": \"flags\", \"key\": \"open\", \"value\": \"yes\"}\n{}", "overwrite", true));
+        // The status of an import with a refused line depends on the release.
+        String lines = "{\"map\": \"flags\", \"key\": \"open\", \"value\": \"yes\"}\n{}";
+        addKeys(
+                "POST p2p/store/import ",
+                send(HttpMethod.POST, "p2p/store/import", Map.of("lines", lines, "overwrite", true))
+                        .getBody());
         post("store/backup", Map.of("force", true));
         post("store/export", Map.of("save", true, "marks", true, "removals", true));
     }

@@ -18,7 +18,6 @@ import io.barrel.p2p.internal.io.storage.SqliteStore;
 import io.barrel.p2p.internal.io.storage.StoreFiles;
 import io.barrel.p2p.internal.protocol.replica.EntryFormat;
 import io.barrel.p2p.store.Synchronization;
-import java.io.BufferedInputStream;
 import java.io.BufferedWriter;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -188,7 +186,7 @@ public final class BackupsClient implements Backups {
                 throw e.getCause();
             }
             if (options.marks()) {
-                text.write(ExportMarks.end(exporter.result().lines()) + "\n");
+                text.write(ExportMarks.end(exporter.result().lines(), exporter.snapshotAt()) + "\n");
             }
             text.flush();
             log.atInfo().log("Exported {}: {}", options.file().orElse("maps and reminders"), exporter.result());
@@ -237,14 +235,9 @@ public final class BackupsClient implements Backups {
     @Override
     public ImportResult importLines(InputStream lines, ImportMode mode) throws IOException {
         return importFrom("lines", mode, importer -> {
-            InputStream text = new BufferedInputStream(lines);
-            if (ExportMarks.isMarked(text)) {
-                try (FileChannel copy = directory.openSpool()) {
-                    directory.spool(text, copy);
-                    importer.addMarked(copy);
-                }
-            } else {
-                importer.add(text);
+            try (FileChannel copy = directory.openSpool()) {
+                directory.spool(lines, copy);
+                importer.add(copy);
             }
         });
     }
@@ -255,17 +248,12 @@ public final class BackupsClient implements Backups {
         try {
             if (name.endsWith(BackupDirectory.LINES)) {
                 try (FileChannel lines = FileChannel.open(file.path())) {
-                    InputStream text = new BufferedInputStream(Channels.newInputStream(lines));
-                    return ExportMarks.isMarked(text)
-                            ? importFrom(name, mode, importer -> importer.addMarked(lines))
-                            : importFrom(name, mode, importer -> importer.add(text));
+                    return importFrom(name, mode, importer -> importer.add(lines));
                 }
             }
-            return importFrom(name, mode, importer -> {
-                // Refuses a damaged file before anything is imported.
-                new Exporter(formats.get(), false, clock.millis(), line -> {}).export(file);
-                new Exporter(formats.get(), false, clock.millis(), importer::add).export(file);
-            });
+            // Such a file has only entries that the cluster lacks, so whoever imports it asks for them.
+            boolean asksForAll = mode == ImportMode.KEEP_VERSIONS && name.startsWith(StoreFiles.SET_ASIDE);
+            return importFrom(name, asksForAll ? ImportMode.INCLUDE_OUTDATED : mode, importer -> importer.add(file));
         } catch (IOException e) {
             throw new BackupException(file, e);
         }
@@ -289,7 +277,8 @@ public final class BackupsClient implements Backups {
                 throw e;
             }
             ImportResult result = importer.result();
-            log.atLevel(result.refused() == 0 ? Level.INFO : Level.WARN).log("Import of {}: {}", what, result);
+            log.atLevel(result.outdated() + result.refused() == 0 ? Level.INFO : Level.WARN)
+                    .log("Import of {}: {}", what, result);
             return result;
         });
     }

@@ -30,6 +30,7 @@ final class Exporter {
     private final Consumer<JsonLine> to;
     private long lines;
     private long skipped;
+    private long snapshotAt = Long.MAX_VALUE;
 
     /** @param now the time at which values count as expired, in milliseconds since 1970 */
     Exporter(List<EntryFormat> formats, boolean removals, long now, Consumer<JsonLine> to) {
@@ -41,6 +42,7 @@ final class Exporter {
 
     /** Exports what a node holds, by state and key. */
     void export(BackupPort node) {
+        snapshotAt = node.isPartitioned() ? 0 : now;
         List<SnapshotCommand> snapshots = formats.stream()
                 .map(format -> new SnapshotCommand(format.stateName(), removals))
                 .toList();
@@ -85,6 +87,7 @@ final class Exporter {
     private void export(String stateName, ReplicaEntry entry) {
         if (entry.key().isEmpty()) {
             // Metadata of the replicated state itself.
+            snapshotAt = Math.min(snapshotAt, SnapshotCommand.timeOf(entry));
             return;
         }
         JsonLine line = null;
@@ -99,6 +102,11 @@ final class Exporter {
             to.accept(line);
             lines++;
         }
+    }
+
+    /** Until when the source followed its cluster, in milliseconds since 1970; 0 if that is unknown. */
+    long snapshotAt() {
+        return snapshotAt == Long.MAX_VALUE ? 0 : snapshotAt;
     }
 
     ExportResult result() {

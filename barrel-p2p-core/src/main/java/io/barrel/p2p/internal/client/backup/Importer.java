@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.backup;
 
+import io.barrel.p2p.backup.BackupFile;
 import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.backup.ImportResult;
 import io.barrel.p2p.backup.RefusedLine;
@@ -11,8 +12,6 @@ import io.barrel.p2p.internal.protocol.replica.ImportCommand;
 import io.barrel.p2p.internal.protocol.replica.ImportCommand.Outcome;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.time.Clock;
@@ -43,13 +42,14 @@ final class Importer {
     private static final Pattern GZIP_OR_ZIP = Pattern.compile("\\x1f.\\x08|PK\\x03\\x04");
 
     private final Supplier<BackupPort> node;
-    private final boolean overwrite;
+    private final ImportMode mode;
     private final Clock clock;
     private final Map<EntryFormat, Batch> batches = new LinkedHashMap<>();
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     private final NavigableMap<Long, RefusedLine> refusals = new TreeMap<>();
     private long expired;
     private long line;
+    private long snapshotAt;
     private boolean verified;
 
     /** Entries of one replicated state, and the numbers of their lines. */
@@ -62,21 +62,34 @@ final class Importer {
     /** @param node gives the node for each batch, or throws if it must not import any longer */
     Importer(Supplier<BackupPort> node, List<EntryFormat> formats, ImportMode mode, Clock clock) {
         this.node = node;
-        this.overwrite = mode == ImportMode.OVERWRITE;
+        this.mode = mode;
         this.clock = clock;
         formats.forEach(format -> batches.put(format, new Batch()));
     }
 
-    /** Takes all lines of a file that begins with a mark, or none if it is not whole. */
-    void addMarked(FileChannel file) throws IOException {
-        ExportMarks.verify(new LineReader(Channels.newInputStream(file.position(0)), MAX_LINE));
-        verified = true;
-        add(Channels.newInputStream(file.position(0)));
+    /** Takes all lines of a file, or none if it begins with a mark and is not whole. */
+    void add(FileChannel file) throws IOException {
+        verified = ExportMarks.isMarked(Channels.newInputStream(file.position(0)));
+        snapshotAt = verified
+                ? ExportMarks.verify(lines(file), clock.millis())
+                : ExportMarks.newestWrite(lines(file), clock.millis());
+        add(lines(file));
     }
 
-    /** Takes all lines of a text. */
-    void add(InputStream text) throws IOException {
-        LineReader reader = new LineReader(text, MAX_LINE);
+    private static LineReader lines(FileChannel file) throws IOException {
+        return new LineReader(Channels.newInputStream(file.position(0)), MAX_LINE);
+    }
+
+    /** Takes the lines of a store file, or none if it is damaged and not known to be. */
+    void add(BackupFile store) {
+        List<EntryFormat> formats = List.copyOf(batches.keySet());
+        Exporter check = new Exporter(formats, false, clock.millis(), next -> {});
+        check.export(store);
+        snapshotAt = check.snapshotAt();
+        new Exporter(formats, false, clock.millis(), this::add).export(store);
+    }
+
+    private void add(LineReader reader) throws IOException {
         String first = reader.next();
         if (first == null) {
             refuse(1, "The file is empty: its download or copy failed, or there were no entries. Export it again");
@@ -93,8 +106,6 @@ final class Importer {
                 addLine(() -> parse(json));
             }
         }
-        // An HTTP client may not get the answer while it is still sending.
-        text.transferTo(OutputStream.nullOutputStream());
     }
 
     private static JsonLine parse(String json) {
@@ -109,8 +120,7 @@ final class Importer {
         return JsonLine.parse(json);
     }
 
-    /** Takes the next line. */
-    void add(JsonLine next) {
+    private void add(JsonLine next) {
         line++;
         addLine(() -> next);
     }
@@ -140,7 +150,7 @@ final class Importer {
         }
         if (entry == null) {
             expired++;
-        } else if (entry.version().isEmpty() && !overwrite) {
+        } else if (entry.version().isEmpty() && mode != ImportMode.OVERWRITE) {
             refuse(line, "It has no \"version\"; import it with overwrite");
         } else {
             Batch batch = batches.computeIfAbsent(format, key -> new Batch());
@@ -166,7 +176,11 @@ final class Importer {
         BackupPort port = node.get();
         batches.replaceAll((format, batch) -> {
             if (!batch.entries.isEmpty()) {
-                ImportCommand command = new ImportCommand(format, batch.entries, overwrite);
+                ImportCommand command = new ImportCommand(
+                        format,
+                        batch.entries,
+                        mode == ImportMode.OVERWRITE,
+                        mode == ImportMode.KEEP_VERSIONS ? snapshotAt : Long.MAX_VALUE);
                 BackupCalls.execute(port, command);
                 count(command.results(), batch.lines);
             }
@@ -193,6 +207,7 @@ final class Importer {
                 counts.getOrDefault(Outcome.UNCHANGED, 0L),
                 counts.getOrDefault(Outcome.SUPERSEDED, 0L),
                 expired,
+                counts.getOrDefault(Outcome.OUTDATED, 0L),
                 counts.getOrDefault(Outcome.REFUSED, 0L),
                 List.copyOf(refusals.values()));
     }

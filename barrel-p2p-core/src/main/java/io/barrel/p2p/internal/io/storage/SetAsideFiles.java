@@ -60,7 +60,7 @@ final class SetAsideFiles {
 
     /** Writes entries to a new file, which is never deleted; returns its name. */
     Path entries(String software, Iterator<EntryChange> entries) throws IOException, SQLException {
-        Path to = unused("set-aside-");
+        Path to = unused(StoreFiles.SET_ASIDE);
         StagedFile.write(files, to, StagedFile.store(software, entries));
         return to;
     }

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /** Reads and writes files in the format of a store that are not in use as one: backups, and what was set aside. */
 public final class StoreFiles {
 
+    /** How the names of the files begin that hold entries which a node has taken out of its store. */
+    public static final String SET_ASIDE = "set-aside-";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -15,6 +15,7 @@ public final class ImportCommand implements StateCommand {
     private final EntryFormat format;
     private final List<ReplicaEntry> entries;
     private final boolean overwrite;
+    private final long snapshotAt;
     private final List<Result> results = new ArrayList<>();
     private final Map<ReplicaEntry, Integer> maxEntries = new HashMap<>();
 
@@ -26,6 +27,8 @@ public final class ImportCommand implements StateCommand {
         UNCHANGED,
         /** The state has a later write or removal of its key. */
         SUPERSEDED,
+        /** The state lacks it, and may have dropped the tombstone of its removal. */
+        OUTDATED,
         /** It cannot be written. */
         REFUSED
     }
@@ -51,11 +54,14 @@ public final class ImportCommand implements StateCommand {
      *
      * @param entries as the format has read them, with versions unless {@code overwrite} is set
      * @param overwrite whether they are written as new
+     * @param snapshotAt when their source had them, in milliseconds since 1970; {@link Long#MAX_VALUE} if none is to
+     *     count as outdated
      */
-    public ImportCommand(EntryFormat format, List<ReplicaEntry> entries, boolean overwrite) {
+    public ImportCommand(EntryFormat format, List<ReplicaEntry> entries, boolean overwrite, long snapshotAt) {
         this.format = format;
         this.entries = entries;
         this.overwrite = overwrite;
+        this.snapshotAt = snapshotAt;
         entries.forEach(entry -> maxEntries.put(entry, format.maxEntries(entry)));
     }
 
@@ -85,11 +91,20 @@ public final class ImportCommand implements StateCommand {
                 results.add(result(target.write(entry, true)));
             } else if (isCleared.test(entry)) {
                 results.add(new Result(Outcome.SUPERSEDED, ""));
+            } else if (isOutdated(entry, replica)) {
+                results.add(new Result(Outcome.OUTDATED, ""));
             } else {
                 results.add(merge(entry, replica.get(entry.key()), target, ports));
             }
         }
         return CommandResult.DONE;
+    }
+
+    /** A removal that the source has missed is later than the entry and the snapshot, and so is its tombstone. */
+    private boolean isOutdated(ReplicaEntry entry, Replica replica) {
+        long writtenAt = HybridClock.millis(ReplicaPolicy.timestamp(entry.version(), 0));
+        long horizon = replica.sync().horizon();
+        return horizon != 0 && Math.max(writtenAt, snapshotAt) <= horizon && replica.get(entry.key()) == null;
     }
 
     private Result merge(ReplicaEntry entry, @Nullable ReplicaEntry existing, Target target, StatePorts ports) {

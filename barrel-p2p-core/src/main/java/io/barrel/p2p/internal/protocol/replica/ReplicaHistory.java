@@ -109,6 +109,11 @@ final class ReplicaHistory {
         }
     }
 
+    /** Until when the copy that has written the restored record followed its cluster. */
+    long upToDateUntil() {
+        return wasLong && horizon <= downSince ? downSince : ranUntil;
+    }
+
     /** The disk has an entry of that time, so this node ran until then. */
     void onEntryRestored(long changedAt) {
         onDisk = true;

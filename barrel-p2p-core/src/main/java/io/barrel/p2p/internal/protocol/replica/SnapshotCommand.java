@@ -16,6 +16,17 @@ public final class SnapshotCommand implements StateCommand {
         this.withArchived = withArchived;
     }
 
+    /**
+     * The time of the snapshot that a store file holds of a state, in milliseconds since 1970; 0 if it is unknown.
+     *
+     * @param history the entry of that state which has no key
+     */
+    public static long timeOf(ReplicaEntry history) {
+        ReplicaHistory restored = new ReplicaHistory(() -> 0, output -> {});
+        restored.restore(history);
+        return restored.upToDateUntil();
+    }
+
     @Override
     public String stateName() {
         return stateName;

@@ -41,6 +41,7 @@ final class BackupContributor implements EndpointContributor {
 
     private static final String FILE = "file";
     private static final String FORCE = "force";
+    private static final String INCLUDE_OUTDATED = "includeOutdated";
     private static final String LINES = "lines";
     private static final String MARKS = "marks";
     private static final String OVERWRITE = "overwrite";
@@ -67,6 +68,7 @@ final class BackupContributor implements EndpointContributor {
         endpoint.operation("store/export", "exportEntries", this::export, FILE, REMOVALS);
         endpoint.jmxVariant("exportEntries", "exportWithOptions", FILE, REMOVALS, MARKS);
         endpoint.operation(Uploads.PATH, "importEntries", this::importEntries, FILE, LINES, OVERWRITE);
+        endpoint.jmxVariant("importEntries", "importWithOptions", FILE, LINES, OVERWRITE, INCLUDE_OUTDATED);
         endpoint.removal("store/{file}", "deleteFile", file -> {
             backups.delete(file);
             audit.record("P2P_STORE_FILE_DELETED", Map.of(FILE, file));
@@ -92,7 +94,7 @@ final class BackupContributor implements EndpointContributor {
         ExportOptions options = ExportOptions.builder()
                 .file(from)
                 .removals(call.flag(REMOVALS))
-                .marks(call.flag(MARKS))
+                .marks(given(call, MARKS) == null || call.flag(MARKS))
                 .build();
         ExportResult result =
                 from == null ? whileRunning(node, () -> backups.exportToFile(options)) : backups.exportToFile(options);
@@ -123,7 +125,7 @@ final class BackupContributor implements EndpointContributor {
     }
 
     private StoreDescriptor.Import importEntries(OperationCall call) {
-        call.allow(FILE, LINES, Uploads.PARAMETER, OVERWRITE);
+        call.allow(FILE, LINES, Uploads.PARAMETER, OVERWRITE, INCLUDE_OUTDATED);
         if (Stream.of(FILE, LINES, Uploads.PARAMETER)
                         .filter(parameter -> given(call, parameter) != null)
                         .count()
@@ -134,13 +136,16 @@ final class BackupContributor implements EndpointContributor {
                             + " one of 'file' and 'lines'.");
         }
         boolean overwrite = call.flag(OVERWRITE);
+        boolean includeOutdated = call.flag(INCLUDE_OUTDATED);
+        ImportMode keeping = includeOutdated ? ImportMode.INCLUDE_OUTDATED : ImportMode.KEEP_VERSIONS;
         Map<String, String> audited = new LinkedHashMap<>();
         audited.put("from", P2pOperationException.sanitize(Objects.requireNonNullElse(given(call, FILE), "request")));
         audited.put(OVERWRITE, Boolean.toString(overwrite));
+        audited.put(INCLUDE_OUTDATED, Boolean.toString(includeOutdated));
         audited.put("result", "failed");
         try {
-            ImportResult result = whileRunning(
-                    node, () -> importEntries(call, overwrite ? ImportMode.OVERWRITE : ImportMode.KEEP_VERSIONS));
+            ImportResult result =
+                    whileRunning(node, () -> importEntries(call, overwrite ? ImportMode.OVERWRITE : keeping));
             audited.put("result", result.toString());
             return StoreDescriptor.Import.of(result);
         } finally {
@@ -163,7 +168,7 @@ final class BackupContributor implements EndpointContributor {
         } catch (IOException e) {
             throw P2pOperationException.badRequest(
                     "malformed_input",
-                    "The body cannot be read to its end: " + e.getMessage() + ". Lines before may have been imported.");
+                    "The body cannot be read to its end: " + e.getMessage() + ". Nothing was imported.");
         }
     }
 }

@@ -120,6 +120,9 @@ class P2pEndpointWebExtension {
         if (body instanceof Download) {
             return new WebEndpointResponse<>(body, MimeType.valueOf(Uploads.JSON_LINES));
         }
+        if (body instanceof StoreDescriptor.Import counts && counts.error() != null) {
+            return new WebEndpointResponse<>(body, StoreDescriptor.Import.INCOMPLETE);
+        }
         return body == null
                 ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
                 : new WebEndpointResponse<>(body);

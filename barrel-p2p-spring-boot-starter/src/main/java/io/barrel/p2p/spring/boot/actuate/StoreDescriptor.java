@@ -1,9 +1,12 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barrel.p2p.backup.BackupFile;
 import io.barrel.p2p.backup.ImportResult;
 import java.time.Instant;
 import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /** The files beside the store, by name. */
@@ -26,19 +29,45 @@ record StoreDescriptor(List<StoreFile> files, int total) implements OperationRes
 
     record Export(String file, String path, long bytes, long lines, long skipped) implements OperationResponseBody {}
 
-    record Import(long imported, long unchanged, long superseded, long expired, long refused, List<Refusal> refusals)
+    /** The counts of an import. It has an error and a reason if an operator has to look at some of its lines. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Import(
+            long imported,
+            long unchanged,
+            long superseded,
+            long expired,
+            long outdated,
+            long refused,
+            List<Refusal> refusals,
+            @Nullable String error,
+            @Nullable String reason)
             implements OperationResponseBody {
 
+        /** Unprocessable Content. */
+        static final int INCOMPLETE = 422;
+
         static Import of(ImportResult result) {
+            StringJoiner reason = new StringJoiner(" ");
+            if (result.outdated() > 0) {
+                reason.add("The outdated lines were skipped, because they may have been removed since the file was"
+                        + " written. To bring them back, repeat the import with includeOutdated=true.");
+            }
+            if (result.refused() > 0) {
+                reason.add("Correct the lines that 'refusals' lists, and import them.");
+            }
+            boolean complete = reason.length() == 0;
             return new Import(
                     result.imported(),
                     result.unchanged(),
                     result.superseded(),
                     result.expired(),
+                    result.outdated(),
                     result.refused(),
                     result.refusals().stream()
                             .map(line -> new Refusal(line.line(), line.reason()))
-                            .toList());
+                            .toList(),
+                    complete ? null : "incomplete_import",
+                    complete ? null : reason.toString());
         }
     }
 

@@ -4,7 +4,12 @@ import static io.barrel.p2p.spring.boot.NodeApplication.json;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
+import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.backup.ImportMode;
+import io.barrel.p2p.backup.ImportResult;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.spring.boot.NodeApplication;
@@ -33,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -91,14 +97,14 @@ class BackupOperationsTests {
             };
             node.context.addApplicationListener(listener);
 
-            JsonNode imported = json(post(node, "import?overwrite=true", LINES, lines));
+            JsonNode imported = incomplete(post(node, "import?overwrite=true", LINES, lines));
             assertThat(imported.path("imported").asInt()).isEqualTo(3_000);
             assertThat(imported.path("refusals").findValues("line"))
                     .extracting(JsonNode::asInt)
                     .containsExactly(3_002);
             assertThat(map(node).get("k2999")).contains(value);
 
-            HttpResponse<String> export = post(node, "export", JSON, "{}");
+            HttpResponse<String> export = post(node, "export", JSON, "{\"marks\":false}");
             assertThat(export.headers().firstValue("Content-Type")).contains(LINES);
             assertThat(export.body()
                             .lines()
@@ -116,8 +122,7 @@ class BackupOperationsTests {
             String backup =
                     json(post(node, "backup?force=true", JSON, "")).path("file").asString();
             map(node).clear().toCompletableFuture().join();
-            String marked =
-                    post(node, "export?marks=true&file=" + backup, JSON, "").body();
+            String marked = post(node, "export?file=" + backup, JSON, "").body();
             String cut = marked.lines().limit(2_000).collect(Collectors.joining("\n"));
             assertRefused(post(node, "import?overwrite=true", LINES, cut), 409, "unreadable_file");
             assertThat(map(node).size()).isZero();
@@ -136,7 +141,7 @@ class BackupOperationsTests {
                 assertThat(asked.headers().firstValue("Content-Type"))
                         .as(accept)
                         .contains(LINES);
-                assertThat(asked.body()).hasLineCount(3_000);
+                assertThat(asked.body()).hasLineCount(3_002);
             }
             assertRefused(post(node, "export", JSON, "{\"file\":\"a.db\"}", LINES), 404, "unknown_file");
             assertThat(post(node, "import?overwrite=true", LINES, LINE, LINES).body())
@@ -157,11 +162,60 @@ class BackupOperationsTests {
                             "{\"topic\":\"t\",\"name\":\"n\",\"at\":\"2099-01-01T00:00:00Z\",\"recurrence\":\"cron:"
                                     + cron + "\"}\n")
                     .collect(Collectors.joining("", "", LINE));
-            assertThat(json(post(node, "import?overwrite=true", LINES, lines)).findValues("line"))
+            assertThat(incomplete(post(node, "import?overwrite=true", LINES, lines))
+                            .findValues("line"))
                     .extracting(JsonNode::asInt)
                     .containsExactly(2, 3, 4);
             assertThat(post(node, "export", JSON, "{}").body()).contains("expiresAt");
         }
+    }
+
+    @Test
+    void exportThatIsCutShortIsNoSuccess() throws IOException, InterruptedException {
+        try (NodeApplication node = NodeApplication.start(directory, UNRESTRICTED)) {
+            awaitSynchronized(node);
+            map(node).put("k", "v").toCompletableFuture().join();
+            String export = post(node, "export", JSON, "{}").body();
+
+            assertRefused(
+                    post(node, "import", LINES, export.substring(0, export.lastIndexOf('{'))), 409, "unreadable_file");
+            assertThat(json(post(node, "import", LINES, export)).propertyNames())
+                    .doesNotContain("error", "reason");
+        }
+    }
+
+    /** Stands in for a cluster that has dropped tombstones, which takes minutes. */
+    static class OldFile {
+
+        @Bean
+        Backups backups() {
+            Backups backups = mock(Backups.class);
+            given(backups.importFile("old.db", ImportMode.KEEP_VERSIONS))
+                    .willReturn(new ImportResult(0, 1, 1, 1, 1, 0, List.of()));
+            given(backups.importFile("old.db", ImportMode.INCLUDE_OUTDATED))
+                    .willReturn(new ImportResult(1, 1, 1, 1, 0, 0, List.of()));
+            return backups;
+        }
+    }
+
+    @Test
+    void outdatedLinesAreNoSuccessUntilTheyAreIncluded() throws IOException, InterruptedException {
+        try (NodeApplication node =
+                NodeApplication.start(WebApplicationType.SERVLET, List.of(OldFile.class), directory, UNRESTRICTED)) {
+            JsonNode skipped = incomplete(post(node, "import?file=old.db", JSON, ""));
+            assertThat(skipped.path("outdated").asInt()).isOne();
+            assertThat(skipped.path("reason").asString()).contains("includeOutdated=true");
+
+            assertThat(json(post(node, "import?file=old.db&includeOutdated=true", JSON, ""))
+                            .path("imported")
+                            .asInt())
+                    .isOne();
+        }
+    }
+
+    private static JsonNode incomplete(HttpResponse<String> response) {
+        assertRefused(response, 422, "incomplete_import");
+        return new JsonMapper().readTree(response.body());
     }
 
     private static void awaitSynchronized(NodeApplication node) {
@@ -203,9 +257,12 @@ class BackupOperationsTests {
             assertThat(server.invoke(name, "exportEntries", new Object[] {"", ""}, null))
                     .asString()
                     .contains("lines=1", node.node().backups().files().get(0).name());
-            Map<?, ?> marked =
-                    (Map<?, ?>) server.invoke(name, "exportWithOptions", new Object[] {"", "", "true"}, null);
+            Map<?, ?> marked = (Map<?, ?>) server.invoke(name, "exportWithOptions", new Object[] {"", "", ""}, null);
             assertThat(Path.of(String.valueOf(marked.get("path")))).content().hasLineCount(3);
+            assertThat(server.invoke(
+                            name, "importWithOptions", new Object[] {marked.get("file"), "", "", "true"}, null))
+                    .asString()
+                    .contains("unchanged=1", "outdated=0");
             assertThat(server.invoke(name, "backupWithOptions", new Object[] {"true"}, null))
                     .asString()
                     .contains("backup-")

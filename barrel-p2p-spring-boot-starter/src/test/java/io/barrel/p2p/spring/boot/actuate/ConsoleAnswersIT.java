@@ -55,7 +55,7 @@ class ConsoleAnswersIT extends InBrowserTest {
             "POST rotate/rollback-identity {}",
             "POST schedules?name=invoices {\"change\":\"pause\"}",
             "POST store/backup {}",
-            "POST store/export {\"marks\":true}",
+            "POST store/export {}",
             "GET summary",
             "GET auth",
             "GET caches",

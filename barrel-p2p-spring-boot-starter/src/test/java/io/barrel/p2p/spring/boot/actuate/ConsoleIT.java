@@ -457,9 +457,10 @@ class ConsoleIT extends InBrowserTest {
                 .isDirectoryNotContaining("glob:**.crdownload"));
         try (Stream<Path> saved = Files.list(downloads)) {
             List<String> lines = Files.readAllLines(saved.findFirst().orElseThrow());
-            assertThat(lines)
-                    .startsWith("{\"barrel-p2p-export\":\"begin\",\"format\":1}")
-                    .endsWith("{\"total\":" + (lines.size() - 2) + ",\"barrel-p2p-export\":\"end\"}");
+            assertThat(lines).startsWith("{\"barrel-p2p-export\":\"begin\",\"format\":1}");
+            assertThat(lines.get(lines.size() - 1))
+                    .startsWith("{\"total\":" + (lines.size() - 2) + ",")
+                    .endsWith(",\"barrel-p2p-export\":\"end\"}");
         }
     }
 

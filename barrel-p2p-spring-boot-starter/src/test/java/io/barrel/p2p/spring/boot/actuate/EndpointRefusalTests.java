@@ -80,7 +80,8 @@ class EndpointRefusalTests {
             assertThat(map.snapshot()).isEqualTo(Map.of("k", "1.10", "url", "v"));
             assertThat(send("POST", "/maps/m", UTF_8_MARK + PUT, TYPE, JSON)).startsWith("200");
             assertThat(send("POST", "/store/export?onNode=orders@a", "")).contains("1.10");
-            assertThat(send("POST", "/store/export?file=" + backup, "")).isEqualTo("200 ");
+            assertThat(send("POST", "/store/export?marks=false&file=" + backup, ""))
+                    .isEqualTo("200 ");
             assertThat(send("GET", "/?onNode=x", "")).isEqualTo("302 ../p2p?onNode=x");
 
             application.node().stop();

@@ -108,6 +108,7 @@ class P2pEndpointJmxTests {
                             "importEntries",
                             "backupWithOptions",
                             "exportWithOptions",
+                            "importWithOptions",
                             "deleteFile",
                             "migrate");
             assertThat(invoke(context, "revoke", "orders@c", "laptop stolen").toString())

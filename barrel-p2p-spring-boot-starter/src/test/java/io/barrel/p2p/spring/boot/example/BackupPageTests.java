@@ -42,7 +42,9 @@ class BackupPageTests {
             Shell shell = new Shell(directory).host("orders-1", node);
 
             shell.run(command.next());
-            assertThat(Files.readString(directory.resolve("orders.jsonl"))).isEqualTo(lines);
+            String time = "\"snapshotAt\":\"[^\"]+\"";
+            assertThat(Files.readString(directory.resolve("orders.jsonl")).replaceFirst(time, ""))
+                    .isEqualTo(lines.replaceFirst(time, ""));
             flags.clear().toCompletableFuture().join();
             JsonNode imported = json(shell.run(command.next()));
             assertThat(imported.propertyNames())

@@ -17,7 +17,6 @@ const EXPORT = {
     title: "Download an export",
     text: "The file has all maps and reminders, unencrypted. Its first and last lines let an import verify that it is whole.",
     path: "store/export",
-    body: {marks: true},
     send: download,
     result: ({name, size}) => `Your browser saves ${bytes(size)} as ${name}`,
 };
