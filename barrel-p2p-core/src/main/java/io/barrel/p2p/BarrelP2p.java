@@ -32,6 +32,7 @@ import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.path.Paths;
+import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.schedule.Reminders;
@@ -107,6 +108,16 @@ public final class BarrelP2p implements AutoCloseable {
         } catch (LinkageError e) {
             throw new LinkageProblem(e).toStartException();
         }
+    }
+
+    /**
+     * The options of that type in its configuration. For the starter.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public <C extends PartConfig> Optional<C> options(Class<C> type) {
+        return shared.options(type);
     }
 
     /**

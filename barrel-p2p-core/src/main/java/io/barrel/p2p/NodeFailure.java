@@ -6,7 +6,10 @@ import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.error.ProcessLimit;
 import java.time.Instant;
 
-/** An unexpected error in the node's own work, because of which the node has stopped or is stopping. Immutable. */
+/**
+ * An unexpected error in the node's own work, or the deletion of its data directory, because of which the node has
+ * stopped or is stopping. Immutable.
+ */
 public final class NodeFailure {
 
     private final Throwable cause;
@@ -42,16 +45,16 @@ public final class NodeFailure {
 
     /** What happened, in sentences. For a {@link LinkageError} they name the jars involved, where known. */
     public String problem() {
-        if (cause instanceof NodeStartException ofRestart) {
-            return String.valueOf(ofRestart.getMessage());
+        if (cause instanceof NodeStartException explained) {
+            return String.valueOf(explained.getMessage());
         }
         return LinkageProblem.in(cause).map(LinkageProblem::problem).orElseGet(() -> cause + ".");
     }
 
     /** What to do, in sentences. */
     public String remedy() {
-        if (cause instanceof NodeStartException ofRestart) {
-            return ofRestart.remedy();
+        if (cause instanceof NodeStartException explained) {
+            return explained.remedy();
         }
         return ProcessLimit.remedy(cause)
                 .map(remedy -> permanent ? remedy + " Then restart the process." : remedy)

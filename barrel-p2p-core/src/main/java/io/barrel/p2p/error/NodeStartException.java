@@ -40,7 +40,7 @@ public final class NodeStartException extends RuntimeException {
     public enum Kind {
         /** The UDP port is in use, or the address does not belong to this host. */
         BIND_FAILED,
-        /** A directory cannot be created or written. */
+        /** A directory cannot be created or written, or was deleted while the node ran. */
         DIRECTORY_NOT_WRITABLE,
         /** A secret is readable by others. */
         TOO_PERMISSIVE,
@@ -63,8 +63,8 @@ public final class NodeStartException extends RuntimeException {
         /** The data directory must be compared with the database, which is down or read-only. */
         DATABASE_UNAVAILABLE,
         /**
-         * The node has no secret and a setting reaches beyond its host, or a property that guards access is misspelled
-         * or empty.
+         * The node has no secret and a setting reaches beyond its host, a property that guards access is misspelled or
+         * empty, or maps and reminders would be kept on a container's own file system by default.
          *
          * @since 0.1.0+10
          */

@@ -59,6 +59,7 @@ final class Replica extends NodeProcess {
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--barrel.p2p.node-name=" + name + "@replicas",
+                "--barrel.p2p.data-dir=data",
                 "--barrel.p2p.bind-address=127.0.0.1",
                 "--barrel.p2p.cookie=only-for-" + shared.getFileName(),
                 "--barrel.p2p.discovery.dir=" + shared.resolve("discovery"));

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime;
 
 import io.barrel.p2p.NodeFailure;
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.error.ProcessLimit;
 import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>after an {@link OutOfMemoryError}, always;
  *   <li>after a {@link LinkageError}, never, because the JVM does not try to link that class again;
+ *   <li>after a {@link NodeStartException}, never, because it names what an operator must do first;
  *   <li>after anything else, within the {@link RestartLimit}.
  * </ul>
  *
@@ -149,7 +151,9 @@ final class Supervisor implements Consumer<Throwable> {
 
     private boolean mayRestartAfter(Throwable failure) {
         return failure instanceof OutOfMemoryError
-                || (LinkageProblem.in(failure).isEmpty() && limit.tryAcquire(System.nanoTime()));
+                || (!(failure instanceof NodeStartException)
+                        && LinkageProblem.in(failure).isEmpty()
+                        && limit.tryAcquire(System.nanoTime()));
     }
 
     private void logFailure(Throwable failure) {

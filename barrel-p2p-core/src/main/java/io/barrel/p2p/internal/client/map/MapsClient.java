@@ -59,6 +59,8 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private final KnownMapOptions knownOptions = new KnownMapOptions();
     private final MapMeters meters = new MapMeters(this::maps);
 
+    private volatile boolean opened;
+
     /** What the node knew of maps when it ran last. */
     private volatile @Nullable MapsView latest;
 
@@ -82,12 +84,18 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     @Override
     public <K, V> ReplicatedMap<K, V> map(String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
         knownOptions.onOpened(NAMES.group(name), options);
+        opened = true;
         return new MapClient<>(this, NAMES.group(name), keys, values, options);
     }
 
     @Override
     public List<MapStatus> maps() {
         return running().map(MapsView::maps).orElse(List.of());
+    }
+
+    /** Whether anybody has asked for a map. */
+    public boolean hasOpenedMap() {
+        return opened;
     }
 
     /** The options that apply to imported values. */

@@ -157,6 +157,11 @@ public final class RemindersClient implements Reminders, Capability {
         running.get().ifPresent(node -> reminder.state(node.wallMillis()));
     }
 
+    /** Whether the application handles a topic. */
+    public boolean hasHandlers() {
+        return !topics.isEmpty();
+    }
+
     /** Changes in two steps, for a transaction. */
     public PreparedReminders prepared() {
         return new PreparedReminders(running, notRunning, pending, deferred, this::copy, failures);

@@ -82,6 +82,11 @@ public final class DataDirectory implements AutoCloseable {
         return path;
     }
 
+    /** Whether it was deleted, emptied or replaced since it was opened. Any thread. */
+    public boolean isDeleted() {
+        return lock.isLost();
+    }
+
     /**
      * The node's name. A configured name takes precedence; without one, the node has the stored name, or otherwise a
      * derived one. The first name is stored, on disk before this returns, so that a copy of the directory is the same
@@ -226,6 +231,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void save(NodeStateFile next) throws IOException {
+        if (isDeleted()) {
+            // Without the name and the keys beside it, the file would make the next start fail.
+            throw new IOException(path + " was deleted");
+        }
         files.write(path.resolve(STATE_FILE), next.format());
         state = next;
     }

@@ -5,9 +5,13 @@ import io.barrel.p2p.error.NodeStartException.Kind;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,9 +34,33 @@ final class DirectoryLock implements AutoCloseable {
     private final Path directory;
     private final FileChannel channel;
 
-    private DirectoryLock(Path directory, FileChannel channel) {
+    /** Identifies the file that is locked; null where files have no key (Windows). */
+    private final @Nullable Object fileKey;
+
+    private DirectoryLock(Path directory, FileChannel channel) throws IOException {
         this.directory = directory;
         this.channel = channel;
+        try {
+            this.fileKey = fileKey();
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private @Nullable Object fileKey() throws IOException {
+        return Files.readAttributes(directory.resolve(FILE), BasicFileAttributes.class)
+                .fileKey();
+    }
+
+    /** Whether the locked file is certainly no longer at its path, so that the lock protects nothing. Any thread. */
+    boolean isLost() {
+        try {
+            return !Objects.equals(fileKey, fileKey());
+        } catch (IOException e) {
+            // Any other failure also fails the next write, which reports it.
+            return e instanceof NoSuchFileException;
+        }
     }
 
     /**

@@ -34,6 +34,7 @@ import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
 import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.storage.DeletionCheck;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
 import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
@@ -76,6 +77,7 @@ public final class NodeContext {
     final DataDirectory data;
     final NodeKeys keys;
     final OpenedStore store;
+    final DeletionCheck deletion;
 
     /** What is raised or checked here ends with this run. */
     final Problems problems;
@@ -126,6 +128,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
+            this.deletion = new DeletionCheck(data, entries, failed);
             checkAgainstDatabase(node, random);
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,

@@ -42,6 +42,7 @@ import io.barrel.p2p.internal.runtime.link.LinkPathQuery;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
 import io.barrel.p2p.internal.runtime.metrics.SharedLimit;
+import io.barrel.p2p.internal.runtime.storage.ContainerDirectory;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.StoreProblems;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
@@ -68,6 +69,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -98,6 +100,7 @@ public final class NodeEngine
     private final LinkPathQuery paths;
     private final LinkMigrations migrations;
     private final StoreWriter store;
+    private final @Nullable ContainerDirectory containerDirectory;
     private final Durability durability;
     private final SyncDriver sync;
     private final Optional<ReadyPodMonitor> readyPods;
@@ -106,12 +109,15 @@ public final class NodeEngine
     /** Wires the components of a node, without starting it. */
     public NodeEngine(NodeContext context) {
         this.context = context;
+        this.containerDirectory =
+                context.shared.options(ContainerDirectory.class).orElse(null);
         NodeId self = context.self().node();
         Loop loop = context.loop;
         LoopCallQueue requests = context.requests;
         NodeExecutors threads = context.threads;
         this.store = new StoreWriter(
                 context.store.store(),
+                context.deletion::run,
                 context.store.status(),
                 new StoreProblems(context.problems, context.store.status(), context.data.path()),
                 threads.store,
@@ -191,6 +197,7 @@ public final class NodeEngine
     public void start() {
         store.restore(context.store.takeContent());
         store.watchDisk(context.problems);
+        context.problems.check(() -> context.deletion.run().stream().map(StoreProblems::failing));
         context.threads.disk.start(context.problems, () -> 0, () -> {});
         readyPods.ifPresent(monitor -> {
             monitor.start();
@@ -333,6 +340,9 @@ public final class NodeEngine
 
     @Override
     public CompletableFuture<CommandResult> submit(StateCommand command) {
+        if (containerDirectory != null && ContainerDirectory.storesValue(command)) {
+            return CompletableFuture.failedFuture(containerDirectory.writeFailure());
+        }
         return driver.commands().submit(command);
     }
 

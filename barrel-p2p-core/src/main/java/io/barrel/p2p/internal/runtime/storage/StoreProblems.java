@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.io.storage.SqliteStore;
+import io.barrel.p2p.internal.io.storage.StoreFiles;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreStatus;
 import java.nio.file.Files;
@@ -35,7 +36,8 @@ public final class StoreProblems {
         Path directory = dataDirectory.resolve(SqliteStore.DIRECTORY);
         Stream.ofNullable(directory.toFile().list())
                 .flatMap(Stream::of)
-                .filter(name -> name.startsWith("set-aside-") && name.endsWith(".db") && !incidents.contains(name))
+                .filter(name ->
+                        name.startsWith(StoreFiles.SET_ASIDE) && name.endsWith(".db") && !incidents.contains(name))
                 .forEach(name -> onSetAside(
                         directory.resolve(name),
                         "This node set entries aside before this start; the log of that time says why.",
@@ -63,7 +65,8 @@ public final class StoreProblems {
         problems.clear(ProblemCode.ENTRIES_SET_ASIDE, String.valueOf(file.getFileName()));
     }
 
-    private static Problem failing(StoreException failure) {
+    /** The problem of a write that has failed. */
+    public static Problem failing(StoreException failure) {
         String cause = "Jobs, reminders and maps cannot be written to disk: " + failure.getMessage();
         String fix = failure.reason() == StoreException.Reason.BUSY
                 ? "Check the volume of the data directory. If it is healthy, write less at once or use a faster disk."

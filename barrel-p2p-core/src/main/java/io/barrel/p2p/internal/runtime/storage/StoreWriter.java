@@ -22,9 +22,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +77,7 @@ public final class StoreWriter {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.StoreWriter");
 
     private final EntryStore store;
+    private final Supplier<Optional<StoreException>> refusal;
     private final StoreStatus status;
     private final StoreProblems problems;
     private final ExecutorService disk;
@@ -110,12 +113,14 @@ public final class StoreWriter {
     /**
      * Creates a writer without changes.
      *
+     * @param refusal says before each transaction why it must not be written, on the disk's thread
      * @param disk runs one task at a time; closed by {@link #close}
      * @param machine takes inputs, on the loop
      * @param memory how many bytes may wait for the disk at most
      */
     public StoreWriter(
             EntryStore store,
+            Supplier<Optional<StoreException>> refusal,
             StoreStatus status,
             StoreProblems problems,
             ExecutorService disk,
@@ -124,6 +129,7 @@ public final class StoreWriter {
             Consumer<NodeInput> machine,
             long memory) {
         this.store = store;
+        this.refusal = refusal;
         this.status = status;
         this.problems = problems;
         this.disk = disk;
@@ -306,6 +312,10 @@ public final class StoreWriter {
 
     private WriteResult attempt(WriteBatch batch) {
         try {
+            Optional<StoreException> refused = refusal.get();
+            if (refused.isPresent()) {
+                return WriteResult.of(refused.get());
+            }
             setAside(batch);
             return new WriteResult(!store.write(batch.changes()), null, store.entries(), store.bytes());
         } catch (StoreException e) {

@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -54,7 +55,7 @@ class StoreWriterTests {
     private final Problems reported = new Problems(() -> 0);
     private final StoreProblems problems = new StoreProblems(reported, status, Path.of("absent"));
     private final StoreWriter writer =
-            new StoreWriter(store, status, problems, disk, loop, requests, inputs::add, MEMORY);
+            new StoreWriter(store, Optional::empty, status, problems, disk, loop, requests, inputs::add, MEMORY);
 
     /** Notes each transaction, unless it is to fail. */
     private static final class Transactions implements EntryStore {
@@ -308,8 +309,8 @@ class StoreWriterTests {
     @ParameterizedTest
     @CsvSource({"4, 1", "8, 2", "64, 4"})
     void changesLingerUpToFourMegabytesOrAQuarterOfTheMemory(long memoryMegabytes, int batchMegabytes) {
-        StoreWriter sized =
-                new StoreWriter(store, status, problems, disk, loop, requests, inputs::add, memoryMegabytes << 20);
+        StoreWriter sized = new StoreWriter(
+                store, Optional::empty, status, problems, disk, loop, requests, inputs::add, memoryMegabytes << 20);
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
         for (int i = 1; i < (batchMegabytes << 20) / large.length(); i++) {
             sized.enqueue(keep("key " + i, 1, large));
@@ -563,7 +564,15 @@ class StoreWriterTests {
     @Test
     void stopFlushesPendingChanges() {
         StoreWriter last = new StoreWriter(
-                store, status, problems, Executors.newSingleThreadExecutor(), loop, requests, inputs::add, MEMORY);
+                store,
+                Optional::empty,
+                status,
+                problems,
+                Executors.newSingleThreadExecutor(),
+                loop,
+                requests,
+                inputs::add,
+                MEMORY);
         last.enqueue(keep("a", 1, "one"));
         loop.advance(GroupCommit.LINGER_MILLIS);
         last.enqueue(keep("b", 1, "one"));

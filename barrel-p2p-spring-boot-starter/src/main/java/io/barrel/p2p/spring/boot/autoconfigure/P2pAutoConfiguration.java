@@ -4,8 +4,11 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.ProblemConfig;
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.base.concurrent.ContextClassLoaders;
 import io.barrel.p2p.internal.io.disk.NettyDirectory;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.internal.runtime.storage.ContainerDirectory;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.revocation.Revocations;
@@ -22,6 +25,7 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.ReadinessGate;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.internal.support.TrainingRun;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -31,6 +35,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
@@ -65,9 +70,7 @@ public final class P2pAutoConfiguration {
     static BeanFactoryPostProcessor p2pNativeDirectory() {
         return beanFactory -> NettyDirectory.choose(PathProperty.of(
                 "data-dir",
-                PropertyBindHandler.binder(beanFactory.getBean(
-                                ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class))
-                        .bind(P2pProperties.PREFIX + ".data-dir", String.class)
+                dataDir(beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class))
                         .orElse(P2pProperties.DEFAULT_DATA_DIR)));
     }
 
@@ -112,7 +115,22 @@ public final class P2pAutoConfiguration {
         health.ifAvailable(found -> BootstrapSettings.apply(found, builder));
         builder.admission(policies.orderedStream().toList());
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.build();
+        BarrelP2pConfig config = builder.build();
+        return losesDataByDefault(config, environment)
+                ? builder.with(new ContainerDirectory(config.dataDir())).build()
+                : config;
+    }
+
+    /** A Spring test never does, because it is given a directory. */
+    private static boolean losesDataByDefault(BarrelP2pConfig config, Environment environment) {
+        return !dataDir(environment).isBound()
+                && config.dataDir().equals(Path.of(P2pProperties.DEFAULT_DATA_DIR))
+                && PartConfigs.find(config.parts(), SharedStoreConfig.class).isEmpty()
+                && ContainerDirectory.isOnContainerFileSystem(config.dataDir());
+    }
+
+    private static BindResult<String> dataDir(Environment environment) {
+        return PropertyBindHandler.binder(environment).bind(P2pProperties.PREFIX + ".data-dir", String.class);
     }
 
     @Bean

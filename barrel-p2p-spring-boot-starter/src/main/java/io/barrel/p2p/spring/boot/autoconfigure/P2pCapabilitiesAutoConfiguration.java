@@ -14,6 +14,7 @@ import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.spring.boot.actuate.AuditConfiguration;
 import io.barrel.p2p.spring.boot.actuate.ContributorConfiguration;
 import io.barrel.p2p.spring.boot.cache.CacheConfiguration;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ContainerDirectoryCheck;
 import io.barrel.p2p.spring.boot.internal.lifecycle.NodeReadiness;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ReadinessGate;
@@ -197,6 +198,12 @@ public final class P2pCapabilitiesAutoConfiguration {
     @Bean
     PropertiesCustomizer p2pDatagramRelay(ObjectProvider<DatagramRelay> relay) {
         return builder -> relay.ifAvailable(builder::with);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    ContainerDirectoryCheck p2pContainerDirectoryCheck(BarrelP2p node, ConfigurableApplicationContext context) {
+        return new ContainerDirectoryCheck(node, context);
     }
 
     @Bean(destroyMethod = "")

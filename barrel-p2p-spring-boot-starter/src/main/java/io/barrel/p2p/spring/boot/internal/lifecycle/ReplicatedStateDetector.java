@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,15 +30,15 @@ final class ReplicatedStateDetector {
     private static final String STARTER = "io.barrel.p2p.spring.boot.";
 
     /** By name, because the packages of some of them depend on this one. */
-    private static final Set<String> TYPES = Set.of(
-            BarrelP2p.class.getName(),
-            "io.barrel.p2p.store.Synchronization",
+    private static final Set<String> MAPS_AND_REMINDERS = Set.of(
             "io.barrel.p2p.map.ReplicatedMaps",
             "io.barrel.p2p.map.ReplicatedMap",
             "io.barrel.p2p.schedule.Reminders",
-            "io.barrel.p2p.schedule.Schedules",
             STARTER + "map.P2pMaps",
             STARTER + "schedule.P2pReminders");
+
+    private static final Set<String> OTHER_TYPES = Set.of(
+            BarrelP2p.class.getName(), "io.barrel.p2p.store.Synchronization", "io.barrel.p2p.schedule.Schedules");
 
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
@@ -60,10 +61,18 @@ final class ReplicatedStateDetector {
                 || beans.containsSingleton("p2pMaps")
                 || beans.containsSingleton("p2pTypedReminders")
                 || users().stream().anyMatch(ReplicatedStateUser::usesState)
-                || Stream.of(beans.getBeanDefinitionNames()).anyMatch(this::isUser);
+                || Stream.of(beans.getBeanDefinitionNames()).anyMatch(bean -> isUser(bean, false));
     }
 
-    private boolean isUser(String bean) {
+    /** Whether a bean of the application, lazy or not, is given maps or reminders. A provider of them does not count. */
+    boolean injectsMapsOrReminders() {
+        return Stream.of(beans.getBeanDefinitionNames()).anyMatch(bean -> isUser(bean, true));
+    }
+
+    /** @param certain whether only maps and reminders count, and only if the bean is given them directly */
+    private boolean isUser(String bean, boolean certain) {
+        Predicate<@Nullable Class<?>> wanted =
+                certain ? ReplicatedStateDetector::isMapOrReminder : ReplicatedStateDetector::isState;
         if (!(beans.getMergedBeanDefinition(bean) instanceof RootBeanDefinition definition)
                 || definition.isAbstract()) {
             return false;
@@ -74,7 +83,7 @@ final class ReplicatedStateDetector {
             return false;
         }
         if (Stream.of(beans.getDependenciesForBean(bean))
-                .anyMatch(other -> beans.containsBean(other) && isState(beans.getType(other, false)))) {
+                .anyMatch(other -> beans.containsBean(other) && wanted.test(beans.getType(other, false)))) {
             return true;
         }
         // Providers, and beans that are created later, have no dependencies yet. A runner can look up anything in a
@@ -84,9 +93,8 @@ final class ReplicatedStateDetector {
         try {
             return declaredTypes(type, factory).stream()
                     .map(ResolvableType::forType)
-                    .anyMatch(declared -> isState(declared.resolve())
-                            || Stream.of(declared.resolveGenerics()).anyMatch(ReplicatedStateDetector::isState)
-                            || (runner && BeanFactory.class.isAssignableFrom(declared.toClass())));
+                    .anyMatch(declared ->
+                            wanted.test(declared.resolve()) || (!certain && canLookUpState(declared, runner)));
         } catch (LinkageError | TypeNotPresentException e) {
             log.debug("Bean '{}' is not searched for maps, reminders and jobs: a class is missing", bean, e);
             return false;
@@ -109,8 +117,17 @@ final class ReplicatedStateDetector {
         return types;
     }
 
+    private static boolean canLookUpState(ResolvableType declared, boolean runner) {
+        return Stream.of(declared.resolveGenerics()).anyMatch(ReplicatedStateDetector::isState)
+                || (runner && BeanFactory.class.isAssignableFrom(declared.toClass()));
+    }
+
     private static boolean isState(@Nullable Class<?> type) {
-        return type != null && TYPES.contains(type.getName());
+        return isMapOrReminder(type) || (type != null && OTHER_TYPES.contains(type.getName()));
+    }
+
+    private static boolean isMapOrReminder(@Nullable Class<?> type) {
+        return type != null && MAPS_AND_REMINDERS.contains(type.getName());
     }
 
     private static boolean isOfPlatform(Class<?> type) {

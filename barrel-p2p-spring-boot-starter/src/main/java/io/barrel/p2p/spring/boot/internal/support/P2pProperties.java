@@ -21,7 +21,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param advertiseAddress Address at which peers reach this node, as host[:port] or [ipv6]:port. Set it behind NAT. It
  *     defaults to the address of the interface with the default route, and the listen port.
  * @param dataDir Directory in which the node keeps its keys, its peers' pinned keys and its stored data. Each node
- *     needs its own.
+ *     needs its own. On a container's own file system, an application with maps or reminders and without a database
+ *     must set it.
  * @param contactNodes Seed nodes through which this node joins the cluster, each as host:port, name@host[:port] or
  *     dns:name[:port].
  * @param cookie Secret that all nodes of the cluster share. The default is public, so it works only on

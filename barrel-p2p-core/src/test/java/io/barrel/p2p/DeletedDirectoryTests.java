@@ -1,0 +1,63 @@
+package io.barrel.p2p;
+
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A directory disappears under a running node. It is moved away, which is a deletion that no write can interrupt. */
+@Requires(HostFeature.DELETION_OF_OPEN_FILES)
+class DeletedDirectoryTests extends BackupsTest {
+
+    private static NodeFailure awaitFailure(BarrelP2p node) {
+        await().atMost(AWAIT_TIMEOUT)
+                .until(() -> node.node().isEmpty() && node.failure().isPresent());
+        assertThat(node.failure().orElseThrow().isPermanent()).isTrue();
+        return node.failure().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a/store"})
+    void writeFailsAndTheNextStartWorks(String gone) throws IOException {
+        LocalNode peer = start("peer");
+        BarrelP2p node = ready(start("a", to(peer).andThen(config -> config.nodeName(null))::apply));
+        done(map(node).put("before", "v"));
+        await().atMost(AWAIT_TIMEOUT).until(() -> map(peer.p2p).get("before").isPresent());
+        Path directory = base.resolve(gone);
+
+        Files.move(directory, base.resolve("deleted"));
+
+        assertThatThrownBy(() -> done(map(node).put("after", "v"))).isInstanceOf(CompletionException.class);
+        NodeFailure failure = awaitFailure(node);
+        assertThat(failure.problem()).contains(directory.toString(), "was deleted");
+        assertThat(failure.remedy()).contains("barrel.p2p.data-dir", "restart");
+        assertThat(directory).doesNotExist();
+
+        node.start();
+        done(node.synchronization().whenSynchronized());
+        assertThat(map(node).get("before")).contains("v");
+    }
+
+    @Test
+    @Tag("long")
+    void idleNodeFailsAndLeavesAnEmptiedDirectoryEmpty() throws IOException {
+        BarrelP2p node = ready(start("a"));
+
+        Files.move(base.resolve("a"), base.resolve("deleted"));
+        Path emptied = Files.createDirectory(base.resolve("a"));
+
+        assertThat(awaitFailure(node).problem()).contains("was deleted");
+        assertThat(emptied).isEmptyDirectory();
+    }
+}
