@@ -53,6 +53,7 @@ class DeletedDirectoryTests extends BackupsTest {
     @Tag("long")
     void idleNodeFailsAndLeavesAnEmptiedDirectoryEmpty() throws IOException {
         BarrelP2p node = ready(start("a"));
+        await().atMost(AWAIT_TIMEOUT).until(() -> Files.exists(base.resolve("a/node.served")));
 
         Files.move(base.resolve("a"), base.resolve("deleted"));
         Path emptied = Files.createDirectory(base.resolve("a"));

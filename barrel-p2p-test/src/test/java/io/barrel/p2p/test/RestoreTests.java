@@ -11,6 +11,7 @@ import io.barrel.p2p.backup.ExportOptions;
 import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.backup.ImportResult;
 import io.barrel.p2p.engine.MemoryConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.runtime.engine.BoundTransport;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
@@ -128,6 +129,9 @@ class RestoreTests {
                 .advertiseHost(address.host())
                 .listenPort(address.port())
                 .replica(ReplicaConfig.builder().tombstoneRetention(RETENTION).build())
+                .with(StartConfig.builder()
+                        .bootstrapTimeout(MINUTE.dividedBy(2))
+                        .build())
                 .contactNodes(contacts)
                 .build();
         BarrelP2p node = BarrelP2p.create(config, new WithDisk(network.host(address)));

@@ -48,6 +48,7 @@ final class Exporter {
                 .toList();
         snapshots.forEach(snapshot -> BackupCalls.execute(node, snapshot));
         for (SnapshotCommand snapshot : snapshots) {
+            snapshotAt = Math.min(snapshotAt, snapshot.time(now));
             snapshot.entries()
                     .sort(Comparator.comparing(ReplicaEntry::key, ByteString.unsignedLexicographicalComparator()));
             // Releases each entry when it is written: the node may have replaced it.

@@ -187,6 +187,11 @@ public final class Replica {
         return durable;
     }
 
+    /** As {@link ReplicaSummary#outdatedSince}, for a durable replica. */
+    long outdatedSince() {
+        return durable().table().history().outdatedSince();
+    }
+
     /** The state of a durable replica. Any thread. */
     public SyncView sync() {
         return durable().synchronizer().view();

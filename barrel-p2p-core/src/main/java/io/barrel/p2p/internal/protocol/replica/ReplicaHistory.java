@@ -111,7 +111,7 @@ final class ReplicaHistory {
 
     /** Until when the copy that has written the restored record followed its cluster. */
     long upToDateUntil() {
-        return wasLong && horizon <= downSince ? downSince : ranUntil;
+        return outdatedSince() == 0 ? ranUntil : outdatedSince();
     }
 
     /** The disk has an entry of that time, so this node ran until then. */

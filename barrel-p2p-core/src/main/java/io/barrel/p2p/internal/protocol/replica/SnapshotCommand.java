@@ -9,6 +9,7 @@ public final class SnapshotCommand implements StateCommand {
     private final String stateName;
     private final boolean withArchived;
     private final List<ReplicaEntry> entries = new ArrayList<>();
+    private long outdatedSince;
 
     /** Creates a command for a state. */
     public SnapshotCommand(String stateName, boolean withArchived) {
@@ -40,12 +41,18 @@ public final class SnapshotCommand implements StateCommand {
 
     /** Applies it. On the loop. */
     public CommandResult apply(Replica replica) {
+        outdatedSince = replica.outdatedSince();
         replica.forEach(entry -> {
             if (withArchived || !entry.isArchived()) {
                 entries.add(entry);
             }
         });
         return CommandResult.DONE;
+    }
+
+    /** The time of the snapshot, once the command has completed: {@code now}, unless the copy is outdated. */
+    public long time(long now) {
+        return outdatedSince == 0 ? now : outdatedSince;
     }
 
     /** The entries, once the command has completed. The list belongs to the caller. */

@@ -107,9 +107,11 @@ final class SyncDriver implements StorageEffects {
         this.machine = machine;
         this.cutOff = cutOff;
         this.membersFile = new MembersFile(context.data.path());
-        this.saveMembers = new CoalescingTask(
-                context.threads.disk,
-                () -> Optional.ofNullable(members).ifPresentOrElse(membersFile::write, membersFile::delete));
+        this.saveMembers = new CoalescingTask(context.threads.disk, () -> {
+            if (!context.data.isDeleted()) {
+                Optional.ofNullable(members).ifPresentOrElse(membersFile::write, membersFile::delete);
+            }
+        });
         this.durableStates = durableStates;
         this.log = new SyncLog(self, context.data.path(), loop, context.problems, durableStates);
     }
