@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory disappears under a running node. It is moved away, which is a deletion that no write can interrupt. */
 @Requires(HostFeature.DELETION_OF_OPEN_FILES)
@@ -27,14 +25,13 @@ class DeletedDirectoryTests extends BackupsTest {
         return node.failure().orElseThrow();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"a", "a/store"})
-    void writeFailsAndTheNextStartWorks(String gone) throws IOException {
+    @Test
+    void writeFailsAndTheNextStartWorks() throws IOException {
         LocalNode peer = start("peer");
         BarrelP2p node = ready(start("a", to(peer).andThen(config -> config.nodeName(null))::apply));
         done(map(node).put("before", "v"));
         await().atMost(AWAIT_TIMEOUT).until(() -> map(peer.p2p).get("before").isPresent());
-        Path directory = base.resolve(gone);
+        Path directory = base.resolve("a");
 
         Files.move(directory, base.resolve("deleted"));
 

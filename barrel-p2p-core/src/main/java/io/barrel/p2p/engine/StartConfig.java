@@ -33,7 +33,7 @@ public final class StartConfig implements PartConfig {
         return bootstrapTimeout;
     }
 
-    /** Whether the node starts with the data that it has. It reports the problem {@code force_start} while this is set. */
+    /** Whether the node starts with the data that it has. Meanwhile it reports the problem {@code force_start}. */
     public boolean forceStart() {
         return forceStart;
     }

@@ -27,7 +27,7 @@ final class StartOrderScenario {
     /** A search among silent seed nodes, which are dialled one after the other here, and the arrival timeout. */
     private static final long READY_MILLIS = 60_000;
 
-    /** A node may set aside what was removed, and a disk that was destroyed after a kill takes its last writes along. */
+    /** A node may set aside what was removed, and a killed node may take its last writes along with its disk. */
     private static final Set<Exemption> ALLOWED = EnumSet.of(Exemption.SET_ASIDE, Exemption.LAST_COPY_GONE);
 
     final Deployment deployment;

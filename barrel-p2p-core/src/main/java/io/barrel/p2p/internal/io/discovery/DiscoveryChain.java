@@ -92,8 +92,8 @@ public final class DiscoveryChain {
     }
 
     /**
-     * As {@link #contacts}, but a failure leads to no {@link #problems problem}: the name of a seed node may not resolve
-     * for as long as that node is down.
+     * As {@link #contacts}, but a failure leads to no {@link #problems problem}: the name of a seed node may not
+     * resolve for as long as that node is down.
      */
     public Map<String, String> poll(Consumer<Contact> found) {
         Map<String, String> failed = new LinkedHashMap<>();

@@ -82,9 +82,9 @@ public final class DataDirectory implements AutoCloseable {
         return path;
     }
 
-    /** Whether it was deleted, emptied or replaced since it was opened. Any thread. */
+    /** Whether it was deleted or emptied since it was opened. Any thread. */
     public boolean isDeleted() {
-        return lock.isLost();
+        return lock.isLost() && Files.notExists(path.resolve(NAME_FILE));
     }
 
     /**

@@ -46,11 +46,6 @@ public interface EntryStore {
      */
     void backup(Path to);
 
-    /** Whether its directory was deleted after it had been written or loaded. Any thread, also during a write. */
-    default boolean isDeleted() {
-        return false;
-    }
-
     /** How many entries it holds. The notes of a replicated state about itself, which have no key, do not count. */
     long entries();
 

@@ -33,8 +33,7 @@ import org.slf4j.LoggerFactory;
  * are used.
  *
  * <p>The thread that starts the node loads it, the {@code -store} thread writes it, and an application thread makes a
- * backup. Its monitor guards all state and is held during I/O, so the loop must not call it. Only the volatile
- * identity of the file is read without it.
+ * backup. Its monitor guards all state and is held during I/O, so the loop must not call it.
  */
 public final class SqliteStore implements EntryStore {
 
@@ -60,7 +59,7 @@ public final class SqliteStore implements EntryStore {
     private @Nullable SqliteDatabase database;
 
     /** Identifies the file that has the entries; null if there is none. */
-    private volatile @Nullable Object identity;
+    private @Nullable Object identity;
 
     private long entries;
 
@@ -302,7 +301,7 @@ public final class SqliteStore implements EntryStore {
     @Override
     public synchronized boolean write(Collection<EntryChange> changes) {
         try {
-            if (isFileLost()) {
+            if (identity != null && !identity.equals(identity())) {
                 close();
                 if (Files.exists(file)) {
                     setAside.damaged();
@@ -365,7 +364,7 @@ public final class SqliteStore implements EntryStore {
     public synchronized void backup(Path to) {
         boolean wasOpen = database != null;
         try {
-            if (isFileLost()) {
+            if (identity != null && !identity.equals(identity())) {
                 throw new IOException(file + " was deleted or replaced, and the next change writes it again");
             }
             StagedFile.write(files, to, open()::copyTo);
@@ -377,11 +376,6 @@ public final class SqliteStore implements EntryStore {
                 close();
             }
         }
-    }
-
-    private boolean isFileLost() {
-        Object known = identity;
-        return known != null && !known.equals(identity());
     }
 
     /** Identifies the file by its key, or by its path where files have no key (Windows); null if there is no file. */
@@ -436,11 +430,6 @@ public final class SqliteStore implements EntryStore {
         String remedy = ProcessLimit.remedy(cause)
                 .orElse("Check the disk and its permissions; the node retries automatically.");
         return new StoreException(Reason.FAILED, file + " cannot be written: " + problem + ". " + remedy, cause);
-    }
-
-    @Override
-    public boolean isDeleted() {
-        return identity != null && Files.notExists(directory);
     }
 
     @Override

@@ -128,7 +128,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
-            this.deletion = new DeletionCheck(data, entries, failed);
+            this.deletion = new DeletionCheck(data, failed);
             checkAgainstDatabase(node, random);
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,

@@ -56,7 +56,9 @@ public final class ContactFinder {
     /** The most dials in flight: as many as a search can start within one dial timeout. */
     private static final int MAX_IN_FLIGHT = (int) (BURST * DIAL_TIMEOUT / BURST_STAGGER);
 
-    /** When an address that has led to this node is dialled again: a name or a load balancer may lead elsewhere then. */
+    /**
+     * When an address that has led to this node is dialled again: a name or a load balancer may lead elsewhere then.
+     */
     static final long SKIP_SELF_MILLIS = 10_000;
 
     private static final long SKIP_FOREIGN_MILLIS = 30_000;

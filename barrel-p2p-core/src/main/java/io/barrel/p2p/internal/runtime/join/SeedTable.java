@@ -114,8 +114,8 @@ public final class SeedTable {
     }
 
     /**
-     * Tells which other live member a seed node is: the one that advertises its address, or else {@link #nameOf}. Visits
-     * all members, and keeps their addresses as they are now.
+     * Tells which other live member a seed node is: the one that advertises its address, or else {@link #nameOf}.
+     * Visits all members, and keeps their addresses as they are now.
      */
     Function<Contact, Optional<NodeId>> members() {
         Map<PeerAddress, NodeId> advertised = new HashMap<>();

@@ -19,8 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readyDnsName DNS name that lists only the ready instances, such as that of a second headless service. It tells
  *     a new node whether another instance is serving. If one is, the node waits for its peers; if none is, it may start
  *     the cluster. This needs a minimum of 1 peer.
- * @param bootstrapTimeout How long a starting node waits for former members and silent seed nodes, before it starts with
- *     the data that it has. The default is longer than the backoff of a crashing pod, which may have newer data. A
+ * @param bootstrapTimeout How long a starting node waits for former members and silent seed nodes, before it starts
+ *     with the data that it has. The default is longer than the backoff of a crashing pod, which may have newer data. A
  *     higher value prolongs the outage if no such node returns.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".health")

@@ -8,6 +8,7 @@ import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.engine.ChannelGcConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.engine.ProblemConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -50,6 +51,7 @@ class P2pPropertiesTests {
                 .ignoringFields("discovery")
                 .isEqualTo(BarrelP2pConfig.builder()
                         .with(ProblemConfig.acknowledging(List.of()))
+                        .with(StartConfig.DEFAULT)
                         .with(ClaimConfig.DEFAULT)
                         .with(LeaseConfig.DEFAULT)
                         .with(MemoryConfig.DEFAULT)
@@ -88,6 +90,7 @@ class P2pPropertiesTests {
         values.put("data-dir", "/var/lib/p2p");
         values.put("cookie", "s3cret");
         values.put("previous-cookies", "0ld,0lder");
+        values.put("force-start", "true");
         values.put("metadata.region", "eu");
         values.put("metadata.rackName", "R 7");
         values.put("metadata[rack_name]", "7");
@@ -217,6 +220,7 @@ class P2pPropertiesTests {
                                 Duration.ofSeconds(12),
                                 Duration.ofHours(25)))
                         .with(ProblemConfig.acknowledging(List.of("not_joined", "job_failing:a")))
+                        .with(StartConfig.builder().forceStart(true).build())
                         .with(ClaimConfig.builder()
                                 .arrivalTimeout(Duration.ofSeconds(21))
                                 .build())

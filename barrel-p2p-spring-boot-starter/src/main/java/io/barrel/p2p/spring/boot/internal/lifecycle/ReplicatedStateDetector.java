@@ -64,7 +64,9 @@ final class ReplicatedStateDetector {
                 || Stream.of(beans.getBeanDefinitionNames()).anyMatch(bean -> isUser(bean, false));
     }
 
-    /** Whether a bean of the application, lazy or not, is given maps or reminders. A provider of them does not count. */
+    /**
+     * Whether a bean of the application, lazy or not, is given maps or reminders. A provider of them does not count.
+     */
     boolean injectsMapsOrReminders() {
         return Stream.of(beans.getBeanDefinitionNames()).anyMatch(bean -> isUser(bean, true));
     }
