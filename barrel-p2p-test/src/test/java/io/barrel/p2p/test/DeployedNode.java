@@ -30,6 +30,12 @@ final class DeployedNode {
     /** Whether one of those downtimes may have lasted over an hour by its clock. */
     boolean wasLongDown;
 
+    /** Whether it has made its first copy beside a node that was as outdated as after such a downtime. */
+    boolean hasOutdatedSource;
+
+    /** Whether it has ever been synchronized with this disk. */
+    boolean wasReady;
+
     /** The true time at which it last stopped running. */
     long awaySince;
 

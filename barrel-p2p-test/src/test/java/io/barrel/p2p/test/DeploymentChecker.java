@@ -96,6 +96,10 @@ final class DeploymentChecker {
 
     /** Nodes may reach others than before. */
     void regrouped() {
+        for (DeployedNode node : nodes) {
+            node.hasOutdatedSource |=
+                    !node.wasReady && peers(node).stream().anyMatch(peer -> peer.wasLongDown || peer.hasOutdatedSource);
+        }
         outdated.review();
     }
 
@@ -167,6 +171,7 @@ final class DeploymentChecker {
 
     /** A node reports for the first time since its start that it is synchronized. */
     void ready(DeployedNode node) {
+        node.wasReady = true;
         if (node.inherited.isEmpty()) {
             node.inherited = Objects.requireNonNull(node.inheriting);
         }
@@ -303,10 +308,10 @@ final class DeploymentChecker {
         }
     }
 
-    /** Only a downtime of over an hour that began before the latest possible horizon allows this. */
+    /** Only a downtime of over an hour that began before the latest possible horizon allows this, or a copy of one. */
     void setAside(DeployedNode node, List<ReplicaEntry> entries) {
         long horizon = Math.max(earlyHorizon, wall() - RETENTION_MILLIS);
-        boolean wasDown = node.wasLongDown && node.downSince < horizon;
+        boolean wasDown = (node.wasLongDown && node.downSince < horizon) || node.hasOutdatedSource;
         for (ReplicaEntry entry : entries) {
             EntryName key = DiskHistory.key(entry.key().toStringUtf8());
             record.exempt(Exemption.SET_ASIDE, key);

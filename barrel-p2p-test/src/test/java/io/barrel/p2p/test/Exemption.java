@@ -6,7 +6,7 @@ package io.barrel.p2p.test;
 enum Exemption {
     /** Every disk that had a change was destroyed or has set it aside, and no hand-over was possible or reported. */
     LAST_COPY_GONE,
-    /** A node whose downtime or pause of over an hour began before the horizon has set an entry aside. */
+    /** A node whose downtime or pause of over an hour began before the horizon, or its copy, has set an entry aside. */
     SET_ASIDE,
     /** A removed entry came back from a node that ran apart from those with the tombstone. */
     RAN_APART,

@@ -8,11 +8,19 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays 100 seeds of the {@link StartOrderScenario}. {@code -Dsim.seed} plays one, and prints what happened. */
 @Tag("long")
 @Tag("seeds")
 class StartOrderScenarioTests {
+
+    @ParameterizedTest
+    @ValueSource(longs = {25, 34, 35, 69, 108, 132, 245, 314})
+    void seedThatOnceFailedPasses(long seed) {
+        assertThat(new StartOrderScenario(seed).deployment.violations()).isEmpty();
+    }
 
     @Test
     void noStartServesOldDataOrWaitsWithoutNeed() {

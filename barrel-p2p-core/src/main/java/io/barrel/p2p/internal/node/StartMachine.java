@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.protocol.replica.StartPort;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.protocol.swim.RosterView;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.Collection;
@@ -172,6 +173,11 @@ final class StartMachine implements StartPort {
     @Override
     public boolean hasAllMembers() {
         return latest.at() != 0 && absent(latest.names()).isEmpty();
+    }
+
+    @Override
+    public boolean hasLostMembers() {
+        return roster.count(MemberStatus.SUSPECT) + roster.count(MemberStatus.DEAD) > 0;
     }
 
     @Override

@@ -261,7 +261,10 @@ final class AntiEntropy implements CatchUp {
                     entry -> listener.isInDoubt(entry, peerSummary) || isUnwanted(entry, peerSummary);
             send(from, new SyncResponder(diff(withArchive)).respond(fetch, withheld), withArchive);
         } else if (message instanceof Push push) {
-            send(from, new ReplicaMessage.Pushed(push.session(), merge(from, push.entries(), now)), withArchive);
+            send(
+                    from,
+                    new ReplicaMessage.Pushed(push.session(), merge(from, peerSummary, push.entries(), now)),
+                    withArchive);
             if (neighbours.contains(from) && !removalsOf(push.entries()).isEmpty()) {
                 // The peer lacks archived removals, which only the initiator of a session can send.
                 startOrEnqueue(from, now);
@@ -334,7 +337,7 @@ final class AntiEntropy implements CatchUp {
     /** Merges what a session has fetched, and has it push what the peer lacks for those keys. */
     private void mergeFetched(SyncRound round, long now) {
         List<ReplicaEntry> fetched = round.fetched;
-        merge(round.peer(), fetched, now);
+        merge(round.peer(), round.peerSummary, fetched, now);
         // Cleared only after the merge, so that a session whose merge throws cannot complete.
         round.fetched = List.of();
         List<ReplicaEntry> superseded = fetched.stream()
@@ -359,10 +362,17 @@ final class AntiEntropy implements CatchUp {
     }
 
     /** Returns the positions of the entries that are refused. */
-    private List<Integer> merge(NodeId from, List<ReplicaEntry> entries, long now) {
+    private List<Integer> merge(NodeId from, @Nullable ReplicaSummary peer, List<ReplicaEntry> entries, long now) {
         List<Integer> refused = new ArrayList<>();
         boolean changed = false;
         for (int i = 0; i < entries.size(); i++) {
+            if (peer != null
+                    && peer.outdatedSince() != 0
+                    && table.isValid(from, entries.get(i))
+                    && listener.isInDoubtAtPeer(entries.get(i), peer)) {
+                refused.add(i);
+                continue;
+            }
             long before = table.refused();
             changed |= table.merge(from, entries.subList(i, i + 1));
             if (table.refused() != before) {

@@ -121,6 +121,19 @@ final class LineageTracker {
                 && (!isOwn(entry) || history.isConfirmed(changedAt));
     }
 
+    /**
+     * Whether an outdated peer's value may have been removed. That peer withholds such values only by the horizon that
+     * it has seen, while this copy may have adopted a later one since, or be about to.
+     */
+    boolean isInDoubtAtPeer(ReplicaEntry entry, ReplicaSummary peer) {
+        long horizon = Math.max(history.horizon(), isStale() ? staleUntil : 0);
+        return peer.outdatedSince() < horizon
+                && (peer.lineage() == history.lineage() || peer.lineage() == 0 || history.lineage() == 0)
+                && table.isValue(entry)
+                && table.rules().changedAt(entry) <= horizon
+                && table.tree.get(entry.key()) == null;
+    }
+
     /** Sets aside the entries that this stale copy has and the other copy lacks. Returns how many. */
     int setAside(Collection<ReplicaEntry> inDoubt, ReplicaSummary other) {
         int dropped = table.setAside(inDoubt);
@@ -156,13 +169,14 @@ final class LineageTracker {
 
     /** A sync session is complete. Returns whether this copy now has all that the peer had. */
     boolean onSyncCompleted(SyncRound round, ReplicaSummary peer) {
-        int dropped = 0;
+        boolean isComplete = true;
         if (isStale(peer)) {
             if (!round.withArchive || !history.isStaleRelativeTo(peer)) {
                 return false;
             }
             staleRelativeTo = null;
-            dropped = setAside(round.inDoubt, peer);
+            // The next sync session brings older versions of what was set aside, and passes on what the peer refused.
+            isComplete = setAside(round.inDoubt, peer) == 0 && round.lacking.isEmpty();
         } else if (!round.inDoubt.isEmpty()) {
             return false;
         }
@@ -175,7 +189,6 @@ final class LineageTracker {
         } else if (round.withArchive && !peer.full()) {
             history.shortenDowntime(peer);
         }
-        // The peer may have older versions of what was set aside, which the next sync session brings.
-        return dropped == 0;
+        return isComplete;
     }
 }

@@ -157,10 +157,23 @@ final class ReplicaHistory {
      */
     private boolean mayHaveMissedRemovalsOf(ReplicaSummary peer) {
         return !peer.full()
-                && downSince != 0
-                && peer.lineage() == lineage
-                && horizon <= downSince
+                && hasOpenDowntime()
+                && (lineage == 0 ? peer.lineage() != 0 : peer.lineage() == lineage)
                 && downSince < peer.horizon();
+    }
+
+    private boolean hasOpenDowntime() {
+        return downSince != 0 && (lineage == 0 || horizon <= downSince);
+    }
+
+    /** A peer has sent its summary, and its entries may follow. They make a new copy as outdated as that peer is. */
+    void onSummary(ReplicaSummary peer) {
+        if (lineage == 0 && peer.outdatedSince() != 0 && (downSince == 0 || peer.outdatedSince() < downSince)) {
+            downSince = peer.outdatedSince();
+            downUntil = wallMillis.getAsLong();
+            wasLong = true;
+            save();
+        }
     }
 
     /** Whether an entry of a stale copy may have been removed during the downtime. */
@@ -187,7 +200,7 @@ final class ReplicaHistory {
             outputs.accept(new SyncOutput.Report(new SyncNotice.MergedDespiteHorizon(downSince, peer.horizon())));
         }
         compared = true;
-        if (peer != null && outdatedSince() != 0 && (peer.outdatedSince() != 0 || !hasOriginOf(peer))) {
+        if (peer != null && outdatedSince() != 0 && (lineage == 0 || peer.outdatedSince() != 0 || !hasOriginOf(peer))) {
             shortenDowntime(peer);
         } else if (downSince != 0) {
             downSince = 0;
@@ -197,7 +210,9 @@ final class ReplicaHistory {
 
     /** This copy has all removals of another, synchronized or not, so it has missed no more than that one has. */
     void shortenDowntime(ReplicaSummary peer) {
-        if (outdatedSince() != 0 && hasOriginOf(peer) && peer.outdatedSince() > downSince) {
+        if (outdatedSince() != 0 && lineage == 0) {
+            inherit(peer);
+        } else if (outdatedSince() != 0 && hasOriginOf(peer) && peer.outdatedSince() > downSince) {
             downSince = peer.outdatedSince();
             save();
         }
@@ -209,12 +224,13 @@ final class ReplicaHistory {
 
     /** This copy has what all recorded members have, so nobody else has run during its downtime. */
     void onAllMembersCopied() {
+        compared &= outdatedSince() == 0;
         hadAllMembers = true;
     }
 
     /** As {@link ReplicaSummary#outdatedSince}. */
     long outdatedSince() {
-        return wasLong && !hadAllMembers && horizon <= downSince ? downSince : 0;
+        return wasLong && !hadAllMembers && hasOpenDowntime() ? downSince : 0;
     }
 
     /** Whether a downtime is on record, and no synchronized peer has been asked since. */
@@ -245,8 +261,7 @@ final class ReplicaHistory {
     }
 
     /**
-     * This copy has all that a peer has. Of two lineages the older one continues. A new copy is as outdated as the one
-     * that it was made from.
+     * This copy has all that a peer has. Of two lineages the older one continues, with its downtime.
      */
     void inherit(ReplicaSummary peer) {
         boolean older =

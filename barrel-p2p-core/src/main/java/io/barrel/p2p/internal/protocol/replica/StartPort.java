@@ -15,6 +15,9 @@ public interface StartPort {
     /** Whether members are on record, and all of them are present. */
     boolean hasAllMembers();
 
+    /** Whether a member is suspected or marked dead. */
+    boolean hasLostMembers();
+
     /** The latest record that the node has read from its disk, or got from a peer. */
     LastMembers lastMembers();
 

@@ -51,6 +51,11 @@ interface SyncListener {
     /** A sync session that this node initiated is complete. */
     default void onSyncCompleted(SyncRound session) {}
 
+    /** Whether to refuse a peer's entry, because that peer has yet to find out if it was removed. */
+    default boolean isInDoubtAtPeer(ReplicaEntry entry, ReplicaSummary peer) {
+        return false;
+    }
+
     /** A peer that stops has completed a sync session, and waits until this node has stored the result. */
     default void onFlushRequested(NodeId peer, long session, ReplicaSummary state) {}
 }

@@ -30,6 +30,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     /** After a pause this long, other nodes may have marked this one dead. */
     private static final long PAUSE_MILLIS = 3_000;
 
+    /** Within this time after a pause, a node has compared itself with its members, or suspects them. */
+    private static final long AFTER_PAUSE_MILLIS = 30_000;
+
     /** A node that keeps writing has its writes confirmed this often. A stale copy brings unconfirmed ones back. */
     private static final long CONFIRM_MILLIS = 2_000;
 
@@ -71,6 +74,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     /** Whether the node has left the overlay, and has had no new neighbour since. */
     private boolean left;
+
+    /** Whether the copy is outdated only by a pause, so that the roster shows who may have run meanwhile. */
+    private boolean isOutdatedByPause;
 
     /** The last epoch in which only the rows of the shared store were missing. */
     private long loadingEpoch;
@@ -152,6 +158,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         boolean beyondRetention = pause.millis() >= retentionMillis;
         // A node that was cut off anyway misses nothing by a short pause, and may have entries that others never had.
         if (beyondRetention || pause.millis() >= AbsentMembers.SPREAD_MILLIS || neighbours.isAnySynchronized()) {
+            isOutdatedByPause |= history.outdatedSince() == 0;
             history.onDowntime(pause.since(), pause.millis() >= longDowntimeMillis);
         }
         silentDeathsBeforePause =
@@ -275,6 +282,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void tick() {
         period = 0;
         history.checkpoint();
+        if (isOutdatedByPause
+                && isSynchronized()
+                && now - resumedAt >= AFTER_PAUSE_MILLIS
+                && !ports.start().hasLostMembers()) {
+            isOutdatedByPause = false;
+            history.onAllMembersCopied();
+        }
         if (reconciler != null) {
             reconciler.writeWithheldCheckpoint(now);
         }
@@ -549,6 +563,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         history.onProposal(summary.proposal());
         ports.start().onLastMembers(summary.members());
         lineages.detectMerge(summary, neighbours.stateOf(peer) == null);
+        history.onSummary(summary);
         neighbours.onSummary(peer, summary);
         if (neighbours.stateOf(peer) != null) {
             lineages.onSummary(peer, summary);
@@ -587,6 +602,11 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     @Override
     public boolean isInDoubt(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
         return lineages.isInDoubt(entry, peer);
+    }
+
+    @Override
+    public boolean isInDoubtAtPeer(ReplicaEntry entry, ReplicaSummary peer) {
+        return lineages.isInDoubtAtPeer(entry, peer);
     }
 
     @Override

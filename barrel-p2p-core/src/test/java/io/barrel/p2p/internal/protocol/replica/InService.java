@@ -25,6 +25,11 @@ public enum InService implements StartPort {
     }
 
     @Override
+    public boolean hasLostMembers() {
+        return false;
+    }
+
+    @Override
     public LastMembers lastMembers() {
         return LastMembers.UNKNOWN;
     }
