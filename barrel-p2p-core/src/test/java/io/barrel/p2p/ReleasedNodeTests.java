@@ -6,6 +6,7 @@ import static io.barrel.testsupport.Utf8.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.internal.client.ErrorPayloadException;
@@ -133,6 +134,40 @@ class ReleasedNodeTests extends LocalNodesTest {
         }
         assertThat(events).isNotEmpty().noneMatch(AuthenticationFailed.class::isInstance);
         assertNoWarnings(directory);
+    }
+
+    @Test
+    void releasedNodeAcceptsADirectoryOfAnotherCookieOnlyIfItHasTheSameData() throws IOException, InterruptedException {
+        String cookie = "the present cookie";
+        AuthConfig present = PatientNodes.auth().cookie(Cookie.of(cookie)).build();
+        Path directory = base.resolve("old");
+        LocalNode a = startWithPrice("a");
+        String contact = a.contact();
+        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), contact)) {
+            await().atMost(LONG_AWAIT_TIMEOUT)
+                    .until(() -> old.request("price:a").equals("9") && old.request("synchronized").equals("true"));
+            old.leave();
+        }
+        stop(a);
+        stop(startWithPrice("staging"));
+
+        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), contact, cookie)) {
+            LocalNode staging = startCommunicating("staging", present, old.request("contact"));
+            LocalNode again = startCommunicating("a", present, old.request("contact"));
+
+            assertThat(again.p2p.synchronization().await(LONG_AWAIT_TIMEOUT)).isTrue();
+            await().atMost(LONG_AWAIT_TIMEOUT).until(() -> staging.p2p.joinStatus() == JoinStatus.FOREIGN_DATA);
+            assertThat(staging.activePeers()).contains(OLD);
+            assertThat(old.request("price:staging")).isEqualTo("none");
+            assertThat(ReleasedNodeMain.prices(again.p2p).snapshot()).containsOnlyKeys("a");
+        }
+    }
+
+    private LocalNode startWithPrice(String name) throws InterruptedException {
+        LocalNode node = startCommunicating(name);
+        assertThat(node.p2p.synchronization().await(LONG_AWAIT_TIMEOUT)).isTrue();
+        assertThat(ReleasedNodeMain.prices(node.p2p).put(name, "9")).succeedsWithin(LONG_AWAIT_TIMEOUT);
+        return node;
     }
 
     /** An upgrade that is taken back, and done again. */

@@ -68,6 +68,12 @@ public final class NodeStartException extends RuntimeException {
          *
          * @since 0.1.0+10
          */
-        UNSAFE_CONFIGURATION
+        UNSAFE_CONFIGURATION,
+        /**
+         * The data directory holds entries of a cluster with another name.
+         *
+         * @since 0.1.0+10
+         */
+        CLUSTER_MISMATCH
     }
 }

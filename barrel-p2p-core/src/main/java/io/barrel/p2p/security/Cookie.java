@@ -42,6 +42,16 @@ public final class Cookie {
         return new Cookie(secret);
     }
 
+    /**
+     * The default and the published examples.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static Set<Cookie> published() {
+        return PUBLIC;
+    }
+
     /** Whether this is the well-known default. */
     public boolean isPlaceholder() {
         return equals(PLACEHOLDER);

@@ -2,6 +2,7 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
@@ -41,6 +42,7 @@ final class DatabaseCluster implements AutoCloseable {
     private final Map<TestNode, Integer> indexes = new HashMap<>();
     private List<String> contacts = List.of();
     MemoryConfig memory = MemoryConfig.DEFAULT;
+    AdoptionConfig adoption = AdoptionConfig.of("");
     long heap = Runtime.getRuntime().maxMemory();
 
     SharedStoreConfig.Policy policy = new SharedStoreConfig.Policy(null, true);
@@ -85,11 +87,11 @@ final class DatabaseCluster implements AutoCloseable {
                 settings.database(),
                 index,
                 store.view(),
-                settings.cookie(),
                 () -> byIndex.containsKey(index)
                         && byIndex.get(index).p2p().synchronization().status().isSynchronized());
         registries.put(index, registry);
         node.with(store)
+                .with(adoption)
                 .discovery(List.of(registry))
                 .auth(AuthConfig.builder().cookie(Cookie.of(settings.cookie())).build());
     }

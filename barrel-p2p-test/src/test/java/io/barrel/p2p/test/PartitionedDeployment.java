@@ -86,7 +86,6 @@ final class PartitionedDeployment implements AutoCloseable {
                     database,
                     index,
                     store.view(),
-                    TestCluster.COOKIE,
                     () -> index < byIndex.size() && isSynchronized(byIndex.get(index)));
             registries.add(registry);
             node.with(store)

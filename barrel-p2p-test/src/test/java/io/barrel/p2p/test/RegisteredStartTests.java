@@ -4,6 +4,10 @@ import static io.barrel.p2p.test.DatabaseCluster.content;
 import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.io.disk.DataOwner;
+import io.barrel.p2p.engine.AdoptionConfig;
+import io.barrel.p2p.security.Cookie;
+import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.database.MemoryDatabase;
@@ -103,19 +107,19 @@ class RegisteredStartTests {
     }
 
     @Test
-    void refusedNodeTakesOverTenMinutesAfterTheClusterHasStopped() {
+    void refusedNodeDoesNotTakeOverAfterTheClusterHasStopped() {
         TestNode[] serving = serving();
-        TestNode successor = start(database, OTHER_COOKIE);
+        TestNode other = start(database, OTHER_COOKIE);
         cluster.nodes.advance(MINUTE);
 
         Stream.of(serving).forEach(cluster.nodes::remove);
-        cluster.nodes.advance(Duration.ofMinutes(9));
+        cluster.nodes.advance(Duration.ofMinutes(30));
+        assertThat(isSynchronized(other)).isFalse();
 
-        assertThat(isSynchronized(successor)).isFalse();
-        awaitSynchronized(120, successor);
-        assertThat(content(successor)).isEqualTo(STORED);
-        assertThat(database.registered()).containsExactly(successor.name());
-        assertJobRunsOnceOn(successor);
+        TestNode owner = start(database, COOKIE);
+        awaitSynchronized(20, owner);
+        assertThat(content(owner)).isEqualTo(STORED);
+        assertJobRunsOnceOn(owner);
     }
 
     @Test
@@ -138,8 +142,10 @@ class RegisteredStartTests {
     }
 
     @Test
-    void nodeOnCopyWithAnotherCookieStartsWhenTheCopiedRowsAreNotRenewed() {
+    void nodeThatAdoptsACopyStartsWhenTheCopiedRowsAreNotRenewed() {
         TestNode[] serving = serving();
+        AuthConfig former = AuthConfig.builder().cookie(Cookie.of(COOKIE)).build();
+        cluster.adoption = AdoptionConfig.of(DataOwner.of("default", former).id());
 
         TestNode staging = start(database.copy(), OTHER_COOKIE);
         cluster.nodes.advance(Duration.ofSeconds(15));

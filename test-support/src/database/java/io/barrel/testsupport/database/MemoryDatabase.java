@@ -46,15 +46,14 @@ public final class MemoryDatabase {
     /** The table of {@link MemoryRegistry}. The ages of its rows are computed when they are read. */
     final Map<NodeId, NodeRegistry.Row> registrations = new TreeMap<>();
 
-    /** The tag of the cookie on record; 0 if there is none. */
-    long cookieTag;
+    private long cookieTags;
 
     /** Another database with the present content of all tables, which every node can reach. */
     public MemoryDatabase copy() {
         MemoryDatabase copy = new MemoryDatabase();
         copy.table.putAll(table);
         copy.registrations.putAll(registrations);
-        copy.cookieTag = cookieTag;
+        copy.cookieTags = cookieTags;
         copy.wallMillis = wallMillis;
         return copy;
     }
@@ -67,7 +66,11 @@ public final class MemoryDatabase {
     /** Returns what restores the present rows of the store. */
     public Runnable backup() {
         Map<Key, Stored> copy = new LinkedHashMap<>(table);
-        return () -> table = new LinkedHashMap<>(copy);
+        long tags = cookieTags;
+        return () -> {
+            table = new LinkedHashMap<>(copy);
+            cookieTags = tags;
+        };
     }
 
     /** Serves rows from a replica that gets no more changes. Returns what ends that. */
@@ -181,6 +184,18 @@ public final class MemoryDatabase {
                 if (losesResponses.test(node)) {
                     throw new IllegalStateException("Connection reset");
                 }
+            }
+
+            @Override
+            public long cookieTags() {
+                statement();
+                return cookieTags;
+            }
+
+            @Override
+            public void setCookieTags(long tags) {
+                statement();
+                cookieTags = tags;
             }
 
             @Override

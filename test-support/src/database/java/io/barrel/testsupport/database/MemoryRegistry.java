@@ -24,7 +24,6 @@ public final class MemoryRegistry implements NodeRegistry {
     private final MemoryDatabase database;
     private final int node;
     private final SharedStoreView store;
-    private final long cookieTag;
     private final BooleanSupplier isSynchronized;
     private Session session;
 
@@ -39,9 +38,6 @@ public final class MemoryRegistry implements NodeRegistry {
 
         Map<NodeId, Row> others = Map.of();
 
-        /** Negative until it was read. */
-        long recordedTag = -1;
-
         boolean withdrawn;
         boolean suspended;
         boolean registered;
@@ -55,11 +51,10 @@ public final class MemoryRegistry implements NodeRegistry {
      * @param node its index, as in {@link MemoryDatabase#unreachable}
      */
     public MemoryRegistry(
-            MemoryDatabase database, int node, SharedStoreView store, String cookie, BooleanSupplier isSynchronized) {
+            MemoryDatabase database, int node, SharedStoreView store, BooleanSupplier isSynchronized) {
         this.database = database;
         this.node = node;
         this.store = store;
-        this.cookieTag = 1L + (char) cookie.hashCode();
         this.isSynchronized = isSynchronized;
         this.session = new Session();
     }
@@ -135,9 +130,6 @@ public final class MemoryRegistry implements NodeRegistry {
 
     /** Writes the row of this node if that is due, and reads the others. Returns whether it wrote. */
     private boolean read(Peer peer, boolean renew) {
-        if (session.recordedTag < 0) {
-            session.recordedTag = database.cookieTag;
-        }
         Row own = database.registrations.get(peer.node());
         boolean missing =
                 !session.registered || own == null || aged(own).isExpired() || own.startedAt() < session.startedAt;
@@ -174,20 +166,8 @@ public final class MemoryRegistry implements NodeRegistry {
     }
 
     @Override
-    public Owner owner() {
-        if (session.recordedTag <= 0) {
-            return Owner.UNKNOWN;
-        }
-        return session.recordedTag == cookieTag ? Owner.THIS_CLUSTER : Owner.ANOTHER_CLUSTER;
-    }
-
-    @Override
-    public void claim() throws IOException {
-        if (session.recordedTag >= 0 && session.recordedTag != cookieTag) {
-            connect();
-            database.cookieTag = cookieTag;
-            session.recordedTag = cookieTag;
-        }
+    public boolean hasOwnCookie() {
+        return store.hasOwnCookie();
     }
 
     @Override
@@ -197,7 +177,7 @@ public final class MemoryRegistry implements NodeRegistry {
 
     @Override
     public void setStatus(JoinStatus status) {
-        session.refused = status == JoinStatus.REFUSED;
+        session.refused = status.mustNotWrite();
     }
 
     private void connect() throws IOException {

@@ -17,9 +17,6 @@ final class JoinMachine {
      */
     private static final long SEARCH_MILLIS = 10_000;
 
-    /** How long listed nodes get to answer if another cookie is on record: several searches, also on a busy machine. */
-    private static final long OWNER_MILLIS = 30_000;
-
     /** How long members get to reach their database again: a pool reconnects within seconds after an outage. */
     private static final long DATABASE_MILLIS = 20_000;
 
@@ -34,6 +31,7 @@ final class JoinMachine {
     private boolean contactsRefuse;
     private boolean wasRefused;
     private boolean isSynchronized;
+    private boolean hasForeignData;
     private long startedAt = NEVER;
     private long searchEndsAt = NEVER;
     private long withoutDatabaseSince = NEVER;
@@ -53,7 +51,11 @@ final class JoinMachine {
 
     /** Whether the node must not count as synchronized from its own copy, however long its peers stay silent. */
     boolean holdsSynchronization() {
-        return status.isBlocked() || status == JoinStatus.AWAITING_OWNER;
+        return status.isBlocked() || awaitsOwner();
+    }
+
+    boolean awaitsOwner() {
+        return status == JoinStatus.AWAITING_OWNER;
     }
 
     /**
@@ -87,6 +89,12 @@ final class JoinMachine {
         searchEndsAt = contactsRefuse ? now + SEARCH_MILLIS : wasRefused ? searchEndsAt : now;
         review(now);
         return unlisted ? ContactSearchResult.UNANSWERED : tried.result();
+    }
+
+    /** Follows the {@link ForeignDataGate}. */
+    void onForeignData(boolean isClosed, long now) {
+        hasForeignData = isClosed;
+        review(now);
     }
 
     void onRegistryRead(NodeInput.RegistryRead facts, long now) {
@@ -128,6 +136,10 @@ final class JoinMachine {
 
     private JoinStatus decide(long now) {
         RegistryState state = registry.state();
+        if (hasForeignData) {
+            JoinStatus waiting = now - startedAt < SEARCH_MILLIS ? JoinStatus.AWAITING_OWNER : JoinStatus.FOREIGN_DATA;
+            return contactsRefuse || state == RegistryState.EXCLUDED ? JoinStatus.REFUSED : waiting;
+        }
         if (now - withoutDatabaseSince >= DATABASE_MILLIS) {
             return JoinStatus.UNVERIFIED;
         } else if (isSynchronized) {
@@ -136,8 +148,6 @@ final class JoinMachine {
             return JoinStatus.AWAITING_DATABASE;
         } else if (state == RegistryState.EXCLUDED || (contactsRefuse && !bootstrap.outlastsRefusals())) {
             return JoinStatus.REFUSED;
-        } else if (state == RegistryState.OTHER_OWNER && now - startedAt < OWNER_MILLIS) {
-            return JoinStatus.AWAITING_OWNER;
         }
         boolean awaitsListedNode = state == RegistryState.LISTED_NODE && now - startedAt < SEARCH_MILLIS;
         return awaitsListedNode || (now < searchEndsAt && !contactsRefuse)

@@ -8,11 +8,10 @@ public enum JoinStatus {
     /** The node's contacts may still refuse it. Its writes to the database wait, and so does its readiness. */
     SEARCHING,
 
-    /**
-     * As {@link #SEARCHING}, and the node does not read the store either: the tables may be those of another
-     * application, whose nodes have not answered yet.
-     */
+    /** The stored data belongs to another cookie, and a member may be about to accept the node. All writes wait. */
     AWAITING_OWNER,
+    /** The stored data belongs to another cookie, and no member has accepted the node. All writes fail, and it waits. */
+    FOREIGN_DATA,
 
     /** Nobody refuses the node: it has no contact, no contact answers, or a neighbour is sending it the data. */
     UNOPPOSED,
@@ -42,6 +41,11 @@ public enum JoinStatus {
 
     /** Whether the node must neither serve nor rely on its own data, however long its peers stay silent. */
     public boolean isBlocked() {
-        return this == AWAITING_DATABASE || this == REFUSED || this == DISPLACED;
+        return this == AWAITING_DATABASE || mustNotWrite() || this == DISPLACED;
+    }
+
+    /** Whether the tables may be those of another cluster, so that the node's writes to them fail. */
+    public boolean mustNotWrite() {
+        return this == REFUSED || this == FOREIGN_DATA;
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.node;
 
+import io.barrel.p2p.internal.protocol.replica.Lineages;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
@@ -145,6 +146,13 @@ public sealed interface NodeInput extends ProtocolInput {
 
     /** After {@link StepAside}: whether the later start stays, so that writes must fail, or this process goes on. */
     record Displaced(boolean displaced) implements NodeInput {}
+
+    /**
+     * The data directory or the tables belong to another cookie. For a directory, this precedes {@link Restored}.
+     *
+     * @param onAccepted run when a peer has shown a copy of one of these lineages; must not block
+     */
+    record ForeignData(Lineages lineages, Runnable onAccepted) implements NodeInput {}
 
     /** An input for one durable state. */
     record OfSync(String stateName, SyncInput input) implements NodeInput {}

@@ -301,6 +301,8 @@ public final class NodeMachine {
             states.enqueue(execute, context.now);
         } else if (input instanceof NodeInput.Restored restored) {
             states.enqueue(restored.stateName(), new ReplicaInput.Restored(self, restored.entries()), context.now);
+        } else if (input instanceof NodeInput.ForeignData data) {
+            states.foreignData.close(data);
         } else if (input instanceof NodeInput.RewriteAll) {
             states.enqueue(new ReplicaInput.RewriteAll(), context.now);
         } else if (input instanceof NodeInput.ContactsTried tried) {
@@ -358,6 +360,7 @@ public final class NodeMachine {
         } else if (timer instanceof NodeTimer.Heartbeat) {
             recovery.scheduleHeartbeat();
             states.reviewJoin();
+            states.foreignData.onHeartbeat(membership().activeCount() > 0);
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(context.now);
         } else if (timer instanceof NodeTimer.Leave) {

@@ -10,9 +10,6 @@ public enum RegistryState {
     /** The registry lists a node that is no member and may be running. */
     LISTED_NODE,
 
-    /** A listed node may be running and another cookie is on record, or the registry has not been read yet. */
-    OTHER_OWNER,
-
     /**
      * A member answers, but the two nodes cannot verify that they share a database, and this node cannot serve from the
      * tables.

@@ -78,8 +78,9 @@ final class ReplicatedStates {
     private final IntSupplier members;
     private final AbsentMembers absent = new AbsentMembers();
     private final NodeClock clock;
+    final ForeignDataGate foreignData;
 
-    /** Writes that wait until the time is known. The limit on pending commands bounds them. */
+    /** Writes that wait until the time or the owner of the data is known. The limit on pending commands bounds them. */
     private final List<StateCommand> deferred = new ArrayList<>();
 
     private boolean started;
@@ -110,6 +111,7 @@ final class ReplicatedStates {
             BiConsumer<String, SyncOutput.HandedOver> handedOver) {
         this.context = context;
         this.clock = time.clock();
+        this.foreignData = new ForeignDataGate(context, this::retryDeferred);
         NodeSettings settings = context.settings;
         NodePorts ports = context.ports;
         this.handedOver = handedOver;
@@ -186,8 +188,8 @@ final class ReplicatedStates {
                     ofData,
                     sync,
                     claims.view(),
-                    outputsOf(ScheduleReplica.NAME)));
-            add(new MapsReplica(settings.replica(), ofData, sync, outputsOf(MapsReplica.NAME)));
+                    foreignData.guard(outputsOf(ScheduleReplica.NAME))));
+            add(new MapsReplica(settings.replica(), ofData, sync, foreignData.guard(outputsOf(MapsReplica.NAME))));
             add(new EvictionReplica(settings.replica(), scope, statePorts, outputsOf(EvictionReplica.NAME)));
         }
         for (NodeSettings.StateFactory extra : settings.extraStates()) {
@@ -336,14 +338,22 @@ final class ReplicatedStates {
 
     /** Passes an input to all states. */
     void enqueue(StateInput input, long now) {
-        states.values().forEach(state -> context.steps.add(() -> state.handle(input, now)));
+        states.values().forEach(state -> context.steps.add(() -> pass(state, input, now)));
     }
 
     /** Passes an input to one state. Ignored if this version does not have that state. */
     void enqueue(String name, StateInput input, long now) {
         ReplicatedState state = states.get(name);
         if (state != null) {
-            context.steps.add(() -> state.handle(input, now));
+            context.steps.add(() -> pass(state, input, now));
+        }
+    }
+
+    private void pass(ReplicatedState state, StateInput input, long now) {
+        if (state instanceof DurableState) {
+            foreignData.pass(state, input, now);
+        } else {
+            state.handle(input, now);
         }
     }
 
@@ -374,8 +384,12 @@ final class ReplicatedStates {
                 complete(command, CommandResult.DISPLACED);
                 return;
             }
-            if (!refusesWrites && clock.pauses().isTimeInDoubt()) {
+            if (!refusesWrites && (clock.pauses().isTimeInDoubt() || context.join.awaitsOwner())) {
                 deferred.add(command);
+                return;
+            }
+            if (foreignData.isClosed()) {
+                complete(command, CommandResult.FOREIGN_DATA);
                 return;
             }
             if (refusesWrites || isClockWrong()) {
@@ -419,7 +433,7 @@ final class ReplicatedStates {
     void onBroadcast(Broadcast broadcast, long now) {
         ReplicatedState state = states.get(broadcast.topic());
         if (state != null) {
-            state.handle(
+            pass(state,
                     new ReplicaInput.Delta(broadcast.origin(), ReplicaCodec.decodeEntries(broadcast.payload())), now);
         }
     }

@@ -147,7 +147,7 @@ final class NodeProblems {
     private Stream<Problem> stillSynchronizing(NodeEngine engine) {
         SyncStatus sync = lifecycle.capabilities.synchronization.status();
         if (!isPending(sync)
-                || engine.joinStatus() == JoinStatus.REFUSED
+                || engine.joinStatus().mustNotWrite()
                 || isUnverified(engine)
                 || engine.awaitsFormerMembers()) {
             return Stream.empty();

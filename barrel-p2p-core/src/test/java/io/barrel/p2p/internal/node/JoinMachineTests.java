@@ -83,13 +83,19 @@ class JoinMachineTests {
     }
 
     @Test
-    void slowOwnerOfTheTablesGetsThirtySeconds() {
-        read(RegistryState.OTHER_OWNER);
+    void noTimeoutEndsTheWaitForTheOwnerOfTheData() {
+        machine.onForeignData(true, now);
         tried(0);
-
-        assertThat(after(29)).isEqualTo(AWAITING_OWNER);
+        assertThat(after(9)).isEqualTo(AWAITING_OWNER);
         assertThat(machine.holdsSynchronization()).isTrue();
-        assertThat(after(1)).isEqualTo(UNOPPOSED);
+
+        read(RegistryState.MEMBER_WITHOUT_DATABASE);
+        assertThat(after(86_400)).isEqualTo(JoinStatus.FOREIGN_DATA);
+        assertThat(machine.holdsSynchronization()).isTrue();
+
+        read(RegistryState.NONE);
+        machine.onForeignData(false, now);
+        assertThat(status()).isEqualTo(UNOPPOSED);
     }
 
     @Test

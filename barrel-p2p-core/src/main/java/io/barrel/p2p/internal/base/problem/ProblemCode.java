@@ -48,6 +48,7 @@ public enum ProblemCode {
 
     // Replicated data
     NOT_SYNCHRONIZED("sync"),
+    FOREIGN_DATA("sync"),
     TOMBSTONES_DROPPED("sync"),
     ENTRIES_SET_ASIDE("sync"),
     ENTRIES_IN_DOUBT("sync"),

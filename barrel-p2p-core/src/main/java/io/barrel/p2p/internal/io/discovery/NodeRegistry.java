@@ -15,7 +15,7 @@ import java.util.Map;
  * A backend that lists all running nodes, such as a table. Each node announces itself there before it reads, so a
  * look-up that finds no other node proves that there is none. Announcements expire unless they are renewed.
  *
- * <p>Any thread may call the methods that are declared here. Only {@link #refresh} and {@link #claim} block.
+ * <p>Any thread may call the methods that are declared here. Only {@link #refresh} blocks.
  */
 public interface NodeRegistry extends DiscoveryBackend {
 
@@ -55,16 +55,6 @@ public interface NodeRegistry extends DiscoveryBackend {
         SUSPEND
     }
 
-    /** Whose cookie the registry had on record when this node started. */
-    enum Owner {
-        /** The first statement has not ended. */
-        UNREAD,
-
-        UNKNOWN,
-        THIS_CLUSTER,
-        ANOTHER_CLUSTER
-    }
-
     /** Why a node that runs is no member. */
     enum Cause {
         UNREACHABLE,
@@ -92,10 +82,8 @@ public interface NodeRegistry extends DiscoveryBackend {
      */
     boolean refresh(Update update) throws IOException;
 
-    Owner owner();
-
-    /** Records that the registry is used with the cookie of this node. */
-    void claim() throws IOException;
+    /** Whether the tables had a cookie of this node on record when it started. */
+    boolean hasOwnCookie();
 
     /** Shows these findings to the operator, in place of the former ones. */
     void report(List<Finding> findings);

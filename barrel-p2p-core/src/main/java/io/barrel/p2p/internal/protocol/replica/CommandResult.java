@@ -27,6 +27,10 @@ public record CommandResult(
     public static final CommandResult DISPLACED =
             refused("a later start of this node, with the same name, has taken its place in the cluster");
 
+    /** It was refused, because it would be stored among the entries of another cluster. */
+    public static final CommandResult FOREIGN_DATA =
+            refused("the stored data belongs to another cookie; see the problem foreign_data");
+
     /** Whether a command was applied. */
     public enum Outcome {
         /** It was applied. */

@@ -63,6 +63,12 @@ public interface SharedStore {
     /** Hides each row that still has that checksum, so that an operator can bring it back. */
     void setAside(String stateName, List<SharedRow> rows);
 
+    /** The tags of the cookies to which it belongs; 0 if none is on record. */
+    long cookieTags();
+
+    /** Replaces the {@link #cookieTags}. */
+    void setCookieTags(long tags);
+
     /** Releases its connection. A later call opens another one. */
     void close();
 }

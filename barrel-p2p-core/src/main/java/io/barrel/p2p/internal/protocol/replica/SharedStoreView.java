@@ -21,6 +21,7 @@ public final class SharedStoreView {
     private volatile @Nullable String reconcileProblem;
     private volatile long storeId;
     private volatile boolean split;
+    private volatile boolean hasOwnCookie;
 
     /**
      * The changes of this node that the store does not have yet.
@@ -87,6 +88,16 @@ public final class SharedStoreView {
 
     public void setStoreId(long storeId) {
         this.storeId = storeId;
+    }
+
+    /** Whether the store had a cookie of this node on record when that was last read. */
+    public boolean hasOwnCookie() {
+        return hasOwnCookie;
+    }
+
+    /** Any thread. */
+    public void setHasOwnCookie(boolean hasOwnCookie) {
+        this.hasOwnCookie = hasOwnCookie;
     }
 
     /** Whether a running node uses the store that this one cannot reach. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.clock.HybridClock;
@@ -73,6 +74,7 @@ public final class NodeContext {
     final DataDirectory data;
     final NodeKeys keys;
     final OpenedStore store;
+    final OwnerCheck owner;
 
     /** What is raised or checked here ends with this run. */
     final Problems problems;
@@ -123,7 +125,9 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
+            this.owner = new OwnerCheck(config, store);
             checkAgainstDatabase(node, random);
+            owner.checkDirectory();
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew()),
@@ -180,7 +184,7 @@ public final class NodeContext {
     private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(),
+                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
                         () -> StartupCheck.skip(data.path()));
     }
 
@@ -190,6 +194,7 @@ public final class NodeContext {
         return shared.options(SharedStoreConfig.class)
                 .<Durability>map(database -> new SharedStoreDriver(
                         database,
+                        owner,
                         problems,
                         data.path(),
                         disk,

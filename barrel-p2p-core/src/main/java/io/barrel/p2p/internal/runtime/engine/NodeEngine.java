@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
@@ -195,6 +196,8 @@ public final class NodeEngine
 
     /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
+        context.owner.start(
+                input -> Tasks.executeOrDrop(context.loop, () -> feed(input)), context.threads.disk, context.problems);
         store.restore(context.store.takeContent());
         store.watchDisk(context.problems);
         context.threads.disk.start(context.problems, () -> 0, () -> {});

@@ -98,7 +98,7 @@ final class RegistryEvidence {
             refusal = null;
         }
 
-        precedes &= now - refusedAt < NodeRegistry.EXPIRY.toMillis();
+        precedes &= refusal != null;
         frozen = refusal != null
                 && !usesDatabase
                 && next != null
@@ -182,13 +182,9 @@ final class RegistryEvidence {
         return refusal == AuthFailure.DATABASE_MISMATCH;
     }
 
-    /**
-     * Whether this node must stay out of the tables because they are the peer's, even while the peer restarts.
-     *
-     * @param foreign whether the registry is on record as that of another cookie; then this node stays out for longer
-     */
-    boolean excludes(boolean foreign) {
-        return precedes && !isCopy() && (refusal != null || (foreign && usesDatabase));
+    /** Whether this node must stay out of the tables because they are the peer's, even while the peer restarts. */
+    boolean excludes() {
+        return precedes && !isCopy();
     }
 
     /** Whether the peer may be running, and may be watching this node's row for proof that this node runs too. */
@@ -205,11 +201,11 @@ final class RegistryEvidence {
         return row == null && refusal == null && !wasUnverified(now);
     }
 
-    Optional<Finding> finding(boolean foreign) {
+    Optional<Finding> finding() {
         Cause cause = null;
         if (isCopy()) {
             cause = Cause.COPIED_DATABASE;
-        } else if (usesDatabase && (refusal == AuthFailure.COOKIE_MISMATCH || excludes(foreign))) {
+        } else if (usesDatabase && refusal == AuthFailure.COOKIE_MISMATCH) {
             cause = Cause.OTHER_COOKIE;
         } else if (unverified && unverifiedAt - unverifiedSince >= JOIN_MILLIS) {
             cause = Cause.UNVERIFIED;

@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Finding;
-import io.barrel.p2p.internal.io.discovery.NodeRegistry.Owner;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
@@ -87,12 +86,10 @@ public final class RegistryMonitor implements RegistryCheck {
     private boolean renewalDue;
     private JoinStatus status = JoinStatus.SEARCHING;
     private boolean accepted;
-    private boolean claimed;
     private long readAt;
     private long prunedAt;
     private long redialledAt = Long.MIN_VALUE / 2;
     private long promptedAt = Long.MIN_VALUE / 2;
-    private long undisputedSince;
 
     /**
      * Creates a monitor, which does nothing before {@link #start}.
@@ -116,7 +113,6 @@ public final class RegistryMonitor implements RegistryCheck {
         this.machine = machine;
         this.startedAt = loop.now();
         this.prunedAt = startedAt;
-        this.undisputedSince = prunedAt;
     }
 
     /**
@@ -180,19 +176,13 @@ public final class RegistryMonitor implements RegistryCheck {
         registry.rows().values().stream()
                 .filter(row -> !isMember(row.node()))
                 .forEach(row -> evidence(row.node(), row.address()));
-        nonMembers
-                .values()
-                .removeIf(evidence -> isMember(evidence.peer().node())
-                        || (evidence.isEmpty(loop.now()) && (accepted || !evidence.excludes(isForeign()))));
+        nonMembers.values().removeIf(evidence -> isMember(evidence.peer().node()) || evidence.isEmpty(loop.now()));
         boolean unverified = unverified().findAny().isPresent();
         List<Finding> findings = nonMembers.values().stream()
-                .flatMap(evidence -> evidence.finding(isForeign()).stream())
+                .flatMap(evidence -> evidence.finding().stream())
                 .filter(finding -> unverified || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
                 .filter(finding -> status != JoinStatus.REFUSED || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
                 .toList();
-        if (findings.stream().anyMatch(finding -> finding.cause() != NodeRegistry.Cause.COPIED_DATABASE)) {
-            undisputedSince = loop.now();
-        }
         registry.report(findings);
         boolean defersWork = unverified || predecessors().anyMatch(RegistryEvidence::isUnprobed);
         machine.accept(new NodeInput.RegistryRead(state(), expectsRenewals(), defersWork));
@@ -208,8 +198,6 @@ public final class RegistryMonitor implements RegistryCheck {
             return ours.written() && ours.storeId() != 0
                     ? RegistryState.MEMBER_WITHOUT_DATABASE
                     : RegistryState.DATABASE_UNAVAILABLE;
-        } else if (registry.owner() == Owner.UNREAD || (listed && isForeign())) {
-            return RegistryState.OTHER_OWNER;
         }
         return listed ? RegistryState.LISTED_NODE : RegistryState.NONE;
     }
@@ -226,10 +214,6 @@ public final class RegistryMonitor implements RegistryCheck {
                 .isPresent();
     }
 
-    private boolean isForeign() {
-        return !claimed && registry.owner() == Owner.ANOTHER_CLUSTER;
-    }
-
     private void read() {
         if (reading) {
             return;
@@ -237,13 +221,9 @@ public final class RegistryMonitor implements RegistryCheck {
         reading = true;
         readAt = loop.now();
         Update update = nextUpdate();
-        // This node records its cookie in place of another only once the nodes with that cookie have stayed away for
-        // longer than a restart takes.
-        boolean claims =
-                accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
         List<Consumer<Boolean>> callers = List.copyOf(waiting);
         waiting.clear();
-        Tasks.executeOrDrop(worker, () -> refresh(update, claims, callers));
+        Tasks.executeOrDrop(worker, () -> refresh(update, callers));
     }
 
     private Update nextUpdate() {
@@ -260,16 +240,10 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     /** Updates and reads the registry, on the worker. The registry reports its failures itself. */
-    private void refresh(Update update, boolean claims, List<Consumer<Boolean>> callers) {
+    private void refresh(Update update, List<Consumer<Boolean>> callers) {
         try {
             boolean current = registry.refresh(update);
-            if (claims) {
-                registry.claim();
-            }
-            Tasks.executeOrDrop(loop, () -> {
-                claimed |= claims;
-                onRead(true, current, callers);
-            });
+            Tasks.executeOrDrop(loop, () -> onRead(true, current, callers));
         } catch (IOException e) {
             log.atDebug().setCause(e).log("Cannot use {}", registry.location());
             Tasks.executeOrDrop(loop, () -> onRead(false, false, callers));
@@ -433,16 +407,16 @@ public final class RegistryMonitor implements RegistryCheck {
         if (evidence.isCopy() || reason != AuthFailure.COOKIE_MISMATCH) {
             return evidence.isCopy();
         }
-        boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
+        boolean first = registry.hasOwnCookie() || (isYounger(node) && !isExcluded());
         if (!first && !accepted && nonMembers.size() < MAX_NON_MEMBERS) {
             evidence.onPrecedes();
         }
         return first;
     }
 
-    /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
+    /** Whether the registry is that of a cluster with another cookie, one of whose nodes has lately answered. */
     private boolean isExcluded() {
-        return !accepted && nonMembers.values().stream().anyMatch(evidence -> evidence.excludes(isForeign()));
+        return !accepted && nonMembers.values().stream().anyMatch(RegistryEvidence::excludes);
     }
 
     /** The nodes that would admit this one if both could use their table. An accepted node ignores younger ones. */

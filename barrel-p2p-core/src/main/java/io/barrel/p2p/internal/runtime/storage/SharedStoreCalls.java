@@ -40,6 +40,7 @@ final class SharedStoreCalls {
 
     private final SharedStore store;
     private final SharedStoreView view;
+    private final OwnerCheck owner;
     private final ExecutorService thread;
     private final Loop loop;
     private final LoopCallQueue requests;
@@ -75,9 +76,10 @@ final class SharedStoreCalls {
      * @param reconnected run on the loop when a call succeeds after a failure: the store may have lost rows in between
      */
     SharedStoreCalls(
-            SharedStoreConfig config, ExecutorService thread, Loop loop, LoopCallQueue requests, Runnable reconnected) {
+            SharedStoreConfig config, OwnerCheck owner, ExecutorService thread, Loop loop, LoopCallQueue requests, Runnable reconnected) {
         this.store = config.stores().get();
         this.view = config.view();
+        this.owner = owner;
         this.thread = thread;
         this.loop = loop;
         this.requests = requests;
@@ -133,7 +135,10 @@ final class SharedStoreCalls {
 
     private <T> Runnable attempt(Function<SharedStore, T> call, Callback<T> callback) {
         try {
-            T result = callAndRetry(call);
+            T result = callAndRetry(tables -> {
+                owner.requireTables(tables);
+                return call.apply(tables);
+            });
             if (failed) {
                 failed = false;
                 requests.post(reconnected);

@@ -59,6 +59,7 @@ public final class SharedStoreDriver implements Durability {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
     private final SharedStoreView view;
+    private final OwnerCheck owner;
     private final Loop loop;
     private final LoopCallQueue requests;
     private final Supplier<SharedStore.SkewLimit> clock;
@@ -101,6 +102,7 @@ public final class SharedStoreDriver implements Durability {
      */
     public SharedStoreDriver(
             SharedStoreConfig config,
+            OwnerCheck owner,
             Problems nodeProblems,
             Path directory,
             StoreWriter disk,
@@ -112,12 +114,13 @@ public final class SharedStoreDriver implements Durability {
             Consumer<NodeInput> machine,
             long memory) {
         this.view = config.view();
+        this.owner = owner;
         this.loop = loop;
         this.requests = requests;
         this.clock = clock;
         this.random = random;
         this.machine = machine;
-        this.calls = new SharedStoreCalls(config, thread, loop, requests, this::reconcile);
+        this.calls = new SharedStoreCalls(config, owner, thread, loop, requests, this::reconcile);
         this.problems = new SharedStoreProblems(
                 nodeProblems,
                 view,
@@ -134,7 +137,10 @@ public final class SharedStoreDriver implements Durability {
         LostCommitDetector detector = new LostCommitDetector(
                 config,
                 directory,
-                () -> requests.post(this::onCommitsLost),
+                () -> {
+                    owner.onTablesRestored();
+                    requests.post(this::onCommitsLost);
+                },
                 foreign -> requests.post(() -> writer.setForeign(foreign)));
         this.restores = new RestoreMonitor(detector, calls, loop, this::reconcile);
         this.endedReminders = new EndedReminders(disk, IncidentFile.in(directory), view);
@@ -166,6 +172,7 @@ public final class SharedStoreDriver implements Durability {
             restores.start();
             call(stateName, store -> {
                 restores.checkNow(store);
+                owner.claimTables(store);
                 return new SharedStoreInput.HeadRead(store.head(stateName));
             });
         } else if (output instanceof SharedStoreOutput.ReadDigests) {
@@ -261,7 +268,7 @@ public final class SharedStoreDriver implements Durability {
 
     @Override
     public void onJoinStatus(JoinStatus status) {
-        boolean refused = status == JoinStatus.REFUSED;
+        boolean refused = status.mustNotWrite();
         writer.hold(
                 refused || status.isPending(),
                 refused ? new StoreException(Reason.FAILED, NodeRegistry.REFUSED, null) : null);

@@ -87,12 +87,14 @@ public final class StartupCheck {
     /**
      * Runs the check, and empties the directory if the table wins over it.
      *
+     * @param owner reads the owner of the tables over the same connection
      * @throws NodeStartException if an operator must decide, or the database is needed and not available
      */
-    public void run() {
+    public void run(OwnerCheck owner) {
         DatabaseStateFile checked = state;
         try {
             checked = check();
+            owner.readTables(table.store());
         } catch (NodeStartException | StoreException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -22,11 +22,10 @@ public final class FakeRegistry implements NodeRegistry {
     public final List<Update> updates = new ArrayList<>();
     public final Set<Cause> everFound = new HashSet<>();
     public List<Finding> findings = List.of();
-    public Owner owner = Owner.UNKNOWN;
+    public boolean hasOwnCookie;
     public long now;
     public boolean down;
     public boolean lags;
-    public boolean claimed;
     private final List<Contact> contacts;
     private final Map<NodeId, Row> rows = new HashMap<>();
 
@@ -73,13 +72,8 @@ public final class FakeRegistry implements NodeRegistry {
     }
 
     @Override
-    public Owner owner() {
-        return owner;
-    }
-
-    @Override
-    public void claim() {
-        claimed = true;
+    public boolean hasOwnCookie() {
+        return hasOwnCookie;
     }
 
     @Override

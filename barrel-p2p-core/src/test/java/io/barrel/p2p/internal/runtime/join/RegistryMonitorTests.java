@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.io.discovery.FakeRegistry;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Cause;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Finding;
-import io.barrel.p2p.internal.io.discovery.NodeRegistry.Owner;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
 import io.barrel.p2p.internal.io.link.DialFailure;
@@ -161,7 +160,6 @@ class RegistryMonitorTests {
 
     @Test
     void nodeThatRefusesWithoutRenewingItsRowHasAnotherDatabase() {
-        registry.owner = Owner.ANOTHER_CLUSTER;
         start(OLDER);
         assertThat(isRefusalIgnored()).isFalse();
         pass(25);
@@ -184,14 +182,13 @@ class RegistryMonitorTests {
     }
 
     @Test
-    void secondApplicationStaysOutWhileTheFirstIsDown() {
-        registry.owner = Owner.ANOTHER_CLUSTER;
+    void secondApplicationStaysOutWhileTheFirstRestarts() {
         start(OLDER);
         assertThat(isRefusalIgnored()).isFalse();
         monitor.onJoinStatus(JoinStatus.REFUSED);
         run(10, OLDER);
         registry.table.clear();
-        pass(570);
+        pass(90);
 
         assertThat(facts.state()).isEqualTo(RegistryState.EXCLUDED);
         assertThat(registry.updates).endsWith(Update.SUSPEND);
@@ -204,21 +201,10 @@ class RegistryMonitorTests {
 
     @Test
     void firstApplicationDoesNotWaitForOneThatCameInItsAbsence() {
-        registry.owner = Owner.THIS_CLUSTER;
+        registry.hasOwnCookie = true;
         start(OLDER);
 
         assertThat(isRefusalIgnored()).isTrue();
-    }
-
-    @Test
-    void newCookieIsRecordedAfterTenMinutes() {
-        registry.owner = Owner.ANOTHER_CLUSTER;
-        monitor.start();
-        monitor.onJoinStatus(JoinStatus.ACCEPTED);
-        pass(590);
-        assertThat(registry.claimed).isFalse();
-        pass(20);
-        assertThat(registry.claimed).isTrue();
     }
 
     @Test

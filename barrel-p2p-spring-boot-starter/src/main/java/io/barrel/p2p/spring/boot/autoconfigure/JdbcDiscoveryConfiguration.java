@@ -23,7 +23,6 @@ final class JdbcDiscoveryConfiguration {
             Database database,
             JdbcProperties properties,
             ObjectProvider<SharedStoreConfig> store,
-            ObjectProvider<BarrelP2pConfig> config,
             ObjectProvider<BarrelP2p> node) {
         return new JdbcDiscovery(
                 database,
@@ -31,7 +30,6 @@ final class JdbcDiscoveryConfiguration {
                         store.stream().map(SharedStoreConfig::view).findFirst().orElse(null),
                         properties.moved(),
                         properties.lease().always(),
-                        () -> config.getObject().auth(),
                         () -> node.getObject().synchronization().status().isSynchronized()));
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.text.UserText;
@@ -22,7 +23,8 @@ final class NodeConfigMapper {
     static BarrelP2pConfig.Builder of(P2pProperties properties) {
         AdvertisedAddress advertised = AdvertisedAddress.parse(properties.advertiseAddress());
         String bindAddress = properties.bindAddress();
-        return BarrelP2pConfig.builder()
+        String formerOwner = properties.adoptDataOf();
+        BarrelP2pConfig.Builder builder = BarrelP2pConfig.builder()
                 .nodeName(nodeName(properties.nodeName()))
                 .clusterName(properties.clusterName())
                 .bindAddress(bindAddress == null ? null : UserText.value(bindAddress))
@@ -31,6 +33,7 @@ final class NodeConfigMapper {
                 .advertisePort(advertised.port())
                 .dataDir(PathProperty.of("data-dir", properties.dataDir()))
                 .metadata(properties.metadata());
+        return formerOwner == null ? builder : builder.with(AdoptionConfig.of(UserText.value(formerOwner)));
     }
 
     /**

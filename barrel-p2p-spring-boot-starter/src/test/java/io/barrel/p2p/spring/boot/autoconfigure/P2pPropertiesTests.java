@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.claim.ClaimConfig;
@@ -88,6 +89,7 @@ class P2pPropertiesTests {
         values.put("data-dir", "/var/lib/p2p");
         values.put("cookie", "s3cret");
         values.put("previous-cookies", "0ld,0lder");
+        values.put("adopt-data-of", "green/3fa2");
         values.put("metadata.region", "eu");
         values.put("metadata.rackName", "R 7");
         values.put("metadata[rack_name]", "7");
@@ -160,6 +162,7 @@ class P2pPropertiesTests {
                 .isEqualTo(BarrelP2pConfig.builder()
                         .nodeName(NodeId.of("orders@host1"))
                         .clusterName("blue")
+                        .with(AdoptionConfig.of("green/3fa2"))
                         .bindAddress("127.0.0.1")
                         .listenPort(9100)
                         .advertiseHost("orders.example")

@@ -147,7 +147,7 @@ class DiscoveryThroughTableTests {
                 new SharedStoreView());
         AuthConfig auth = AuthConfig.builder().cookie(Cookie.of("laptop")).build();
         JdbcDiscovery discovery = new JdbcDiscovery(
-                database, new JdbcDiscovery.Settings(store.view(), false, false, () -> auth, () -> false));
+                database, new JdbcDiscovery.Settings(store.view(), false, false, () -> false));
         return BarrelP2p.create(
                 config.auth(auth).with(store).discovery(List.of(discovery)).build());
     }

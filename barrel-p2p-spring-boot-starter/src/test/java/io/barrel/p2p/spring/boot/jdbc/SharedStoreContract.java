@@ -86,6 +86,18 @@ abstract class SharedStoreContract {
     }
 
     @Test
+    void cookieTagsAreReplacedForOneCluster() {
+        assertThat(store.cookieTags()).isZero();
+
+        store.setCookieTags(7);
+        assertThat(open("shop").cookieTags()).isEqualTo(7);
+        open("shop").setCookieTags(1L << 50);
+
+        assertThat(store.cookieTags()).isEqualTo(1L << 50);
+        assertThat(open("billing").cookieTags()).isZero();
+    }
+
+    @Test
     void greaterVersionWinsAsUnsignedBytes() {
         write(row("a", 0x7f, "old"), row("b", 0x80, "new"), row("c", 1, "first"));
         write(row("a", 0x80, null), row("b", 0x7f, "old"), row("c", 1, "second"), row("d", 1, ""));

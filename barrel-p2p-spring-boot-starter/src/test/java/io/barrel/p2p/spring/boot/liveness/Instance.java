@@ -67,7 +67,7 @@ final class Instance {
                     () -> new SharedStoreConfig.Policy(null, true),
                     new SharedStoreView());
             MemoryRegistry registry = new MemoryRegistry(
-                    database.tables, client, store.view(), pod.template.cookie(), this::isSynchronized);
+                    database.tables, client, store.view(), this::isSynchronized);
             config.discovery(List.of(dns, registry))
                     .with(store)
                     .with(LeaseConfig.builder()

@@ -148,6 +148,18 @@ class DatabaseProblemTests extends ProblemRows {
         endsAfter("its own barrel.p2p.cluster-name", () -> b.start("barrel.p2p.cluster-name=billing"));
     }
 
+    @Row(ProblemCode.FOREIGN_DATA)
+    void cookieIsReplacedWhileNoNodeRuns() {
+        absentOn(a.start());
+
+        a.start("barrel.p2p.cookie=another-secret");
+
+        begins("error", "database");
+        endsAfter(
+                "barrel.p2p.previous-cookies",
+                () -> a.start("barrel.p2p.previous-cookies=the-secret-of-a-virtual-cluster"));
+    }
+
     @Row(ProblemCode.DATABASE_UNVERIFIED)
     void onlyMemberHasLostItsDatabase() {
         a.start();

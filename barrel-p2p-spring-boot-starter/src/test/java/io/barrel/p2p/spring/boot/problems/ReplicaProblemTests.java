@@ -2,6 +2,8 @@ package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.availability.ApplicationAvailability;
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.runtime.engine.HeapSize;
@@ -74,6 +76,22 @@ class ReplicaProblemTests extends ProblemRows {
 
         begins("warning", generatedSubject());
         endsAfter("delete", () -> backups.files().forEach(file -> backups.delete(file.name())));
+    }
+
+    @Row(ProblemCode.FOREIGN_DATA)
+    void diskOfProductionStartsInStaging() {
+        Instance a = cluster.start("a");
+        cluster.join(a.map("flags").put("payments", "live"));
+        absentOn(a);
+
+        a.start("barrel.p2p.cookie=the-secret-of-staging");
+
+        String owner = begins("error", "directory").replaceFirst(".*\\((.+)\\).*", "$1");
+        assertThat(a.bean(ApplicationAvailability.class).getReadinessState())
+                .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+        String setting = "barrel.p2p.adopt-data-of=" + owner;
+        endsAfter(setting, () -> a.start(setting));
+        assertThat(a.map("flags").get("payments")).hasValue("live");
     }
 
     @Row(ProblemCode.WRONG_CLOCK)

@@ -29,7 +29,7 @@ public final class ClusterAdmission {
     /** Follows the status of the node. One thread at a time. */
     void decide(JoinStatus status) {
         if (!status.isPending()) {
-            refused = status == JoinStatus.REFUSED;
+            refused = status.mustNotWrite();
             decided.countDown();
         } else if (decided.getCount() == 0) {
             decided = new CountDownLatch(1);

@@ -61,13 +61,7 @@ public final class JdbcDiscovery implements NodeRegistry {
     private volatile boolean withdrawn;
     private volatile boolean suspended;
     private volatile boolean registered;
-    private volatile boolean attempted;
     private volatile Map<NodeId, Row> rows = Map.of();
-
-    private volatile long cookieTag;
-
-    /** The tag of the cookie that the tables have on record; negative until it was read. */
-    private volatile long recordedTag = -1;
 
     private volatile @Nullable String failure;
     private volatile List<Finding> findings = List.of();
@@ -93,7 +87,6 @@ public final class JdbcDiscovery implements NodeRegistry {
             @Nullable SharedStoreView store,
             boolean moved,
             boolean leased,
-            Supplier<AuthConfig> auth,
             BooleanSupplier isSynchronized) {}
 
     /** Creates a backend without a connection. */
@@ -195,10 +188,6 @@ public final class JdbcDiscovery implements NodeRegistry {
 
     private boolean read(Peer peer, boolean renew) {
         long begun = System.nanoTime();
-        if (recordedTag < 0 && settings.store() != null) {
-            cookieTag = tagOf(settings.auth().get());
-            recordedTag = table.readCookieTag();
-        }
         boolean listsItself = !withdrawn && !suspended;
         boolean writes = listsItself && (renew || !registered);
         if (writes) {
@@ -240,32 +229,9 @@ public final class JdbcDiscovery implements NodeRegistry {
     }
 
     @Override
-    public Owner owner() {
-        if (!attempted) {
-            return Owner.UNREAD;
-        }
-        if (recordedTag <= 0 || cookieTag == 0) {
-            return Owner.UNKNOWN;
-        }
-        return recordedTag == cookieTag ? Owner.THIS_CLUSTER : Owner.ANOTHER_CLUSTER;
-    }
-
-    @Override
-    public void claim() throws IOException {
-        if (recordedTag >= 0 && recordedTag != cookieTag) {
-            execute(() -> table.writeCookieTag(cookieTag));
-            recordedTag = cookieTag;
-        }
-    }
-
-    /**
-     * The tag of this node's cookie: 16 bits, which tell two cookies apart without revealing one. While the cookie is
-     * being rotated, the tag is 0, which puts no cookie on record.
-     */
-    private long tagOf(AuthConfig auth) {
-        byte[] mac =
-                auth.cookie().newMac().doFinal(("registry " + database.cluster()).getBytes(StandardCharsets.UTF_8));
-        return auth.previousCookies().isEmpty() ? 1L + ByteBuffer.wrap(mac).getChar() : 0;
+    public boolean hasOwnCookie() {
+        SharedStoreView store = settings.store();
+        return store != null && store.hasOwnCookie();
     }
 
     @Override
@@ -299,7 +265,6 @@ public final class JdbcDiscovery implements NodeRegistry {
             failure = reason;
             throw new IOException(reason, e);
         } finally {
-            attempted = true;
             lock.unlock();
         }
     }

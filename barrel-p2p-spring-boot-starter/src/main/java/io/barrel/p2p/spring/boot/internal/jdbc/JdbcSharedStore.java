@@ -90,6 +90,9 @@ public final class JdbcSharedStore implements SharedStore {
     /** The name of the state to which the row belongs that {@link #confirm} inserts and deletes. */
     private static final String BARRIER = Gossip.RESERVED_PREFIX + "barrier";
 
+    /** The name of the state whose only row has the {@link #cookieTags} as its checksum. */
+    private static final String COOKIE = Gossip.RESERVED_PREFIX + "cookie";
+
     private final Database database;
     private final KeptConnection connection;
     private final byte[] barrierKey = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
@@ -207,6 +210,27 @@ public final class JdbcSharedStore implements SharedStore {
     @Override
     public void setAside(String stateName, List<SharedRow> rows) {
         updateUnchanged("update p2p_entry set set_aside = true", stateName, rows);
+    }
+
+    @Override
+    public long cookieTags() {
+        return readCookieTags().stream().findFirst().orElse(0L);
+    }
+
+    private List<Long> readCookieTags() {
+        return query("select checksum from p2p_entry" + OF_STATE, (row, number) -> row.getLong(1), arguments(COOKIE));
+    }
+
+    @Override
+    public void setCookieTags(long tags) {
+        if (readCookieTags().isEmpty()) {
+            SharedRow row = new SharedRow(entry(new byte[1], new byte[Long.BYTES], null), tags);
+            upsert(COOKIE, List.of(row), new SkewLimit(0, 0));
+        } else {
+            List<Object> arguments = arguments(COOKIE);
+            arguments.add(0, tags);
+            update("update p2p_entry set checksum = ?" + OF_STATE, arguments);
+        }
     }
 
     /** Applies a statement to those rows that still have their checksums. */

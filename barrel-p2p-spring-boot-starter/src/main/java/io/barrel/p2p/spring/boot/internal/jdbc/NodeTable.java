@@ -56,13 +56,15 @@ final class NodeTable {
                     values (?, ?, ?, ?, %1$s)
                     on duplicate key update address = values(address), created_at = values(created_at), renewed_at = values(renewed_at)""";
         };
-        insert(
-                "p2p_node",
-                database.sql(sql.formatted(database.dialect().now())),
-                database.cluster(),
-                node.node().value(),
-                node.address().toString(),
-                startedAt);
+        call(jdbc -> {
+            database.requireKeyForUpsert(jdbc, "p2p_node");
+            return jdbc.update(
+                    database.sql(sql.formatted(database.dialect().now())),
+                    database.cluster(),
+                    node.node().value(),
+                    node.address().toString(),
+                    startedAt);
+        });
     }
 
     /** The rows of the cluster, freshest first; at most {@link #MAX_ROWS}. */
@@ -92,37 +94,6 @@ final class NodeTable {
         }
     }
 
-    /** The tag of the cookie on record; 0 if there is none. It is in {@code p2p_entry}, whose rows do not expire. */
-    long readCookieTag() {
-        String sql = "select checksum from p2p_entry where cluster_name = ? and replica = 'cookie'";
-        return call(jdbc -> jdbc.query(database.sql(sql), (row, index) -> row.getLong(1), database.cluster())).stream()
-                .findFirst()
-                .orElse(0L);
-    }
-
-    void writeCookieTag(long tag) {
-        if (update(
-                        "update p2p_entry set checksum = ? where cluster_name = ? and replica = 'cookie'",
-                        tag,
-                        database.cluster())
-                == 0) {
-            try {
-                String sql = database.sql(
-                        "insert into p2p_entry (cluster_name, replica, bucket, entry_key, entry_version, written_at, bytes,"
-                                + " checksum, set_aside) values (?, 'cookie', 0, ?, ?, 0, 0, ?, false)");
-                insert(
-                        "p2p_entry",
-                        database.guarded("p2p_entry", sql),
-                        database.cluster(),
-                        new byte[1],
-                        new byte[1],
-                        tag);
-            } catch (DuplicateKeyException e) {
-                log.atDebug().log("Another node has recorded its cookie first");
-            }
-        }
-    }
-
     /** Deletes the row of a node, unless a successor of the same name has written it. */
     void delete(Peer node) {
         update(
@@ -139,13 +110,6 @@ final class NodeTable {
                         + database.dialect().now() + " - ?",
                 database.cluster(),
                 NodeRegistry.EXPIRY.toMillis());
-    }
-
-    private void insert(String table, String sql, Object... arguments) {
-        call(jdbc -> {
-            database.requireKeyForUpsert(jdbc, table);
-            return jdbc.update(sql, arguments);
-        });
     }
 
     private int update(String sql, Object... arguments) {

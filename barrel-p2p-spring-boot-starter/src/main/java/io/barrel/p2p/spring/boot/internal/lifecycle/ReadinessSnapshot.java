@@ -88,6 +88,9 @@ record ReadinessSnapshot(
         if (join == JoinStatus.DISPLACED) {
             return "A later start of this node has taken its place. The wait ends when that process stops.";
         }
+        if (join == JoinStatus.FOREIGN_DATA) {
+            return "The stored data belongs to another cookie. The problem foreign_data says how to go on.";
+        }
         String cause = join == JoinStatus.AWAITING_DATABASE
                 ? "This node or its seed nodes cannot use the database. If this node can use the store, it serves from the tables within a minute: "
                 : "Authentication with the seed nodes fails, and serving without them would cause a split-brain: ";

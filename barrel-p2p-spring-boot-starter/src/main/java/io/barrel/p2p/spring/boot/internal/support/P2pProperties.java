@@ -28,6 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     loopback.
  * @param previousCookies Former cookies that the node still accepts, so that you can change the cookie in a rolling
  *     update.
+ * @param adoptDataOf Former owner whose stored data the node takes over although it has another cluster name or cookie.
+ *     Copy the value from the node's message, such as shop/3fa2.
  * @param metadata Key-value pairs that describe this node. Other members and their admission policies can read them.
  */
 @ConfigurationProperties(P2pProperties.PREFIX)
@@ -42,6 +44,7 @@ public record P2pProperties(
         @DefaultValue List<String> contactNodes,
         @DefaultValue("barrel_p2p") String cookie,
         @DefaultValue List<String> previousCookies,
+        @Nullable String adoptDataOf,
         @DefaultValue Map<String, String> metadata) {
 
     /** The prefix of all properties. */
@@ -62,6 +65,6 @@ public record P2pProperties(
         return "P2pProperties[enabled=" + enabled + ", nodeName=" + nodeName + ", clusterName=" + clusterName
                 + ", bindAddress=" + bindAddress + ", listenPort=" + listenPort + ", advertiseAddress="
                 + advertiseAddress + ", dataDir=" + dataDir + ", contactNodes=" + contactNodes
-                + ", cookie=******, previousCookies=******, metadata=" + metadata + "]";
+                + ", cookie=******, previousCookies=******, adoptDataOf=" + adoptDataOf + ", metadata=" + metadata + "]";
     }
 }

@@ -22,6 +22,7 @@ const TITLES = {
     database_failing: "Database fails",
     database_key_missing: "Table has no key",
     database_routing: "Routed to a tenant",
+    foreign_data: "Stored data belongs to another cookie",
     entries_set_aside: "Entries were set aside",
     database_diverged: "Database was restored or replaced",
     database_copied: "Database is a copy",

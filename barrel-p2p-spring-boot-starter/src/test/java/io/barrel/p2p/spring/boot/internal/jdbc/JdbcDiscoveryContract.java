@@ -137,21 +137,6 @@ abstract class JdbcDiscoveryContract {
     }
 
     @Test
-    void cookieIsOnRecordUntilItIsBeingChanged() throws IOException {
-        new Schema(database).create("p2p_entry");
-        JdbcDiscovery first = withCookies("first");
-        assertThat(first.owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-
-        first.claim();
-        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.THIS_CLUSTER);
-        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.ANOTHER_CLUSTER);
-
-        withCookies("second", "first").claim();
-        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-    }
-
-    @Test
     void oldestRunningNodeComesFirstAndSilentOnesFreshestFirst() throws IOException {
         for (String name : List.of("stale", "staler", "young", "old")) {
             started(name);
@@ -249,19 +234,7 @@ abstract class JdbcDiscoveryContract {
     }
 
     static JdbcDiscovery.Settings settings(BooleanSupplier isSynchronized) {
-        return new JdbcDiscovery.Settings(
-                null, false, false, () -> AuthConfig.builder().build(), isSynchronized);
-    }
-
-    private JdbcDiscovery withCookies(String cookie, String... previous) throws IOException {
-        AuthConfig auth = AuthConfig.builder()
-                .cookie(Cookie.of(cookie))
-                .previousCookies(Stream.of(previous).map(Cookie::of).toList())
-                .build();
-        JdbcDiscovery backend = new JdbcDiscovery(
-                database, new JdbcDiscovery.Settings(new SharedStoreView(), false, false, () -> auth, () -> false));
-        backend.announce(peer(cookie));
-        return backend;
+        return new JdbcDiscovery.Settings(null, false, false, isSynchronized);
     }
 
     private JdbcDiscovery started(String name) throws IOException {

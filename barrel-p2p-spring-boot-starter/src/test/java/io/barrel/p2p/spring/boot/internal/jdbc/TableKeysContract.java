@@ -272,7 +272,7 @@ abstract class TableKeysContract {
         try {
             List<Runnable> writes = List.of(
                     () -> nodes.write(new Peer(NodeId.of("a@h"), PeerAddress.parse("127.0.0.1:1")), 0),
-                    () -> nodes.writeCookieTag(7),
+                    () -> store.setCookieTags(7),
                     () -> store.write(MapsReplica.NAME, rows, new SharedStore.SkewLimit(0, 60_000)));
 
             assertThat(writes)
