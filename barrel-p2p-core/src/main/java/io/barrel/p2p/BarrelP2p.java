@@ -268,6 +268,16 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
+     * Whether the node must not use its stored data, which belongs to another cookie.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean hasForeignData() {
+        return lifecycle.running().filter(NodeEngine::hasForeignData).isPresent();
+    }
+
+    /**
      * Whether other nodes keep this one out of their cluster, even if it has been synchronized without them.
      *
      * @hidden

@@ -3,8 +3,8 @@ package io.barrel.p2p;
 import static io.barrel.testsupport.Utf8.bytes;
 import static io.barrel.testsupport.Utf8.text;
 
-import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.NodeId;
@@ -76,7 +76,8 @@ final class ReleasedNodeMain {
             case "revoked" -> Boolean.toString(node.revocations().isRevoked(NodeId.of(command[1])));
             case "services" -> String.join(",", node.services().services());
             case "received" -> Boolean.toString(received.contains(command[1]));
-            case "synchronized" -> Boolean.toString(node.synchronization().status().isSynchronized());
+            case "synchronized" ->
+                Boolean.toString(node.synchronization().status().isSynchronized());
             case "price" -> prices(node).get(command[1]).orElse("none");
             case "publish" -> {
                 result(node.gossip().publish("news", bytes(command[1])));

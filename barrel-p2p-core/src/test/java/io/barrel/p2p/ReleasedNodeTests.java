@@ -6,10 +6,10 @@ import static io.barrel.testsupport.Utf8.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.internal.client.ErrorPayloadException;
+import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.runtime.engine.Version;
 import io.barrel.p2p.messaging.MessageHandler;
@@ -145,7 +145,8 @@ class ReleasedNodeTests extends LocalNodesTest {
         String contact = a.contact();
         try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), contact)) {
             await().atMost(LONG_AWAIT_TIMEOUT)
-                    .until(() -> old.request("price:a").equals("9") && old.request("synchronized").equals("true"));
+                    .until(() -> old.request("price:a").equals("9")
+                            && old.request("synchronized").equals("true"));
             old.leave();
         }
         stop(a);

@@ -2,8 +2,8 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.barrel.p2p.test.internal.memory.MemoryNetwork;
-import io.barrel.p2p.test.internal.memory.MemoryHost;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.AdoptionConfig;
@@ -19,6 +17,8 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
+import io.barrel.p2p.test.internal.memory.MemoryHost;
+import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.testsupport.database.MemoryDatabase;

@@ -83,10 +83,7 @@ final class PartitionedDeployment implements AutoCloseable {
                     () -> new SharedStoreConfig.Policy(null, true),
                     new SharedStoreView());
             MemoryRegistry registry = new MemoryRegistry(
-                    database,
-                    index,
-                    store.view(),
-                    () -> index < byIndex.size() && isSynchronized(byIndex.get(index)));
+                    database, index, store.view(), () -> index < byIndex.size() && isSynchronized(byIndex.get(index)));
             registries.add(registry);
             node.with(store)
                     .discovery(List.of(registry))

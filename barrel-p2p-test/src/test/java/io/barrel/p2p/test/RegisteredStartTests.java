@@ -4,11 +4,11 @@ import static io.barrel.p2p.test.DatabaseCluster.content;
 import static io.barrel.p2p.test.DatabaseCluster.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.io.disk.DataOwner;
 import io.barrel.p2p.engine.AdoptionConfig;
-import io.barrel.p2p.security.Cookie;
-import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.internal.io.disk.DataOwner;
 import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.testsupport.database.MemoryDatabase;
 import java.time.Duration;

@@ -50,8 +50,7 @@ public final class MemoryRegistry implements NodeRegistry {
      *
      * @param node its index, as in {@link MemoryDatabase#unreachable}
      */
-    public MemoryRegistry(
-            MemoryDatabase database, int node, SharedStoreView store, BooleanSupplier isSynchronized) {
+    public MemoryRegistry(MemoryDatabase database, int node, SharedStoreView store, BooleanSupplier isSynchronized) {
         this.database = database;
         this.node = node;
         this.store = store;

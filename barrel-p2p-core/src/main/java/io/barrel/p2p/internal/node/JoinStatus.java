@@ -10,7 +10,7 @@ public enum JoinStatus {
 
     /** The stored data belongs to another cookie, and a member may be about to accept the node. All writes wait. */
     AWAITING_OWNER,
-    /** The stored data belongs to another cookie, and no member has accepted the node. All writes fail, and it waits. */
+    /** The stored data belongs to another cookie, and no member has accepted the node. All writes fail. */
     FOREIGN_DATA,
 
     /** Nobody refuses the node: it has no contact, no contact answers, or a neighbour is sending it the data. */

@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.node;
 
-import io.barrel.p2p.internal.protocol.replica.Lineages;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
@@ -8,6 +7,7 @@ import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.Lineages;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;

@@ -433,8 +433,10 @@ final class ReplicatedStates {
     void onBroadcast(Broadcast broadcast, long now) {
         ReplicatedState state = states.get(broadcast.topic());
         if (state != null) {
-            pass(state,
-                    new ReplicaInput.Delta(broadcast.origin(), ReplicaCodec.decodeEntries(broadcast.payload())), now);
+            pass(
+                    state,
+                    new ReplicaInput.Delta(broadcast.origin(), ReplicaCodec.decodeEntries(broadcast.payload())),
+                    now);
         }
     }
 

@@ -147,7 +147,8 @@ final class NodeProblems {
     private Stream<Problem> stillSynchronizing(NodeEngine engine) {
         SyncStatus sync = lifecycle.capabilities.synchronization.status();
         if (!isPending(sync)
-                || engine.joinStatus().mustNotWrite()
+                || engine.joinStatus() == JoinStatus.REFUSED
+                || engine.hasForeignData()
                 || isUnverified(engine)
                 || engine.awaitsFormerMembers()) {
             return Stream.empty();

@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.engine;
 
-import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.base.clock.HybridClock;
@@ -34,6 +33,7 @@ import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
+import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import io.barrel.p2p.internal.runtime.storage.StartupCheck;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
@@ -184,7 +184,8 @@ public final class NodeContext {
     private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
+                        database ->
+                                new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
                         () -> StartupCheck.skip(data.path()));
     }
 

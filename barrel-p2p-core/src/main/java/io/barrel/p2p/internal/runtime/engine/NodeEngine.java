@@ -1,12 +1,12 @@
 package io.barrel.p2p.internal.runtime.engine;
 
-import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.MembershipPort;
 import io.barrel.p2p.internal.client.MessagingPort;
@@ -242,6 +242,11 @@ public final class NodeEngine
     /** Whether its cluster accepts the node. */
     public JoinStatus joinStatus() {
         return driver.joinStatus();
+    }
+
+    /** Whether the node must not use its stored data, which belongs to another cookie. Known from the start. */
+    public boolean hasForeignData() {
+        return context.owner.hasForeignData();
     }
 
     /** Whether other nodes keep this one out of their cluster, even if it has been synchronized without them. */

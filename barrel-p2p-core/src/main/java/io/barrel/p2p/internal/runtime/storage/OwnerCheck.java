@@ -1,9 +1,10 @@
 package io.barrel.p2p.internal.runtime.storage;
 
-import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.base.PartConfigs;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
@@ -12,7 +13,6 @@ import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.io.storage.SqliteStore;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.Lineages;
-import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.replica.PartConfig;
@@ -209,6 +209,11 @@ public final class OwnerCheck {
     /** The tables may have lost their record, or have an older one. */
     void onTablesRestored() {
         recordIsDue = true;
+    }
+
+    /** Whether the directory or the tables belong to another cookie, and no member has accepted this node. */
+    public boolean hasForeignData() {
+        return ofDirectory != null || ofTables != null;
     }
 
     private Stream<Problem> problems() {

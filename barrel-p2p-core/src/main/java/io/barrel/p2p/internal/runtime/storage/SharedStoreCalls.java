@@ -76,7 +76,12 @@ final class SharedStoreCalls {
      * @param reconnected run on the loop when a call succeeds after a failure: the store may have lost rows in between
      */
     SharedStoreCalls(
-            SharedStoreConfig config, OwnerCheck owner, ExecutorService thread, Loop loop, LoopCallQueue requests, Runnable reconnected) {
+            SharedStoreConfig config,
+            OwnerCheck owner,
+            ExecutorService thread,
+            Loop loop,
+            LoopCallQueue requests,
+            Runnable reconnected) {
         this.store = config.stores().get();
         this.view = config.view();
         this.owner = owner;

@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;

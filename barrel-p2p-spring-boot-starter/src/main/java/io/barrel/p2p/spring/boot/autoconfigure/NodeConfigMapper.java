@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.test;
 
-import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,11 @@ final class TestClusterName implements DisposableBean {
     }
 
     BarrelP2pConfig applyTo(BarrelP2pConfig config) {
-        return config.toBuilder().clusterName(cluster).contactNodes(List.of()).with(OwnerCheck.InTest.INSTANCE).build();
+        return config.toBuilder()
+                .clusterName(cluster)
+                .contactNodes(List.of())
+                .with(OwnerCheck.InTest.INSTANCE)
+                .build();
     }
 
     /** Called after the node has stopped. */

@@ -2,10 +2,10 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.engine.ChannelGcConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.engine.ProblemConfig;

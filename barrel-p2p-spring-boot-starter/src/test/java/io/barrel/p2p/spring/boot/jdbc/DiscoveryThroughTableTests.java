@@ -146,8 +146,8 @@ class DiscoveryThroughTableTests {
                 () -> new SharedStoreConfig.Policy(null, true),
                 new SharedStoreView());
         AuthConfig auth = AuthConfig.builder().cookie(Cookie.of("laptop")).build();
-        JdbcDiscovery discovery = new JdbcDiscovery(
-                database, new JdbcDiscovery.Settings(store.view(), false, false, () -> false));
+        JdbcDiscovery discovery =
+                new JdbcDiscovery(database, new JdbcDiscovery.Settings(store.view(), false, false, () -> false));
         return BarrelP2p.create(
                 config.auth(auth).with(store).discovery(List.of(discovery)).build());
     }

@@ -66,8 +66,7 @@ final class Instance {
                     Duration.ofMinutes(2),
                     () -> new SharedStoreConfig.Policy(null, true),
                     new SharedStoreView());
-            MemoryRegistry registry = new MemoryRegistry(
-                    database.tables, client, store.view(), this::isSynchronized);
+            MemoryRegistry registry = new MemoryRegistry(database.tables, client, store.view(), this::isSynchronized);
             config.discovery(List.of(dns, registry))
                     .with(store)
                     .with(LeaseConfig.builder()

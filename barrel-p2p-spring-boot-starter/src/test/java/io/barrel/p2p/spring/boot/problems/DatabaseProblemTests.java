@@ -151,13 +151,17 @@ class DatabaseProblemTests extends ProblemRows {
     @Row(ProblemCode.FOREIGN_DATA)
     void cookieIsReplacedWhileNoNodeRuns() {
         absentOn(a.start());
+        placeOrder(() -> {});
+        a.crash();
 
         a.start("barrel.p2p.cookie=another-secret");
 
         begins("error", "database");
+        assertThat(a.node().reminders().find("unpaid", "1")).isEmpty();
         endsAfter(
                 "barrel.p2p.previous-cookies",
                 () -> a.start("barrel.p2p.previous-cookies=the-secret-of-a-virtual-cluster"));
+        assertThat(a.node().reminders().find("unpaid", "1")).isPresent();
     }
 
     @Row(ProblemCode.DATABASE_UNVERIFIED)

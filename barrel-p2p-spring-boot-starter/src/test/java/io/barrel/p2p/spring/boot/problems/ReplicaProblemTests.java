@@ -2,8 +2,6 @@ package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.availability.ApplicationAvailability;
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.runtime.engine.HeapSize;
@@ -11,6 +9,8 @@ import io.barrel.p2p.spring.boot.autoconfigure.BarrelP2pCustomizer;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.test.internal.memory.MemoryStore;
 import java.time.Duration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** The problems of replicated data. */

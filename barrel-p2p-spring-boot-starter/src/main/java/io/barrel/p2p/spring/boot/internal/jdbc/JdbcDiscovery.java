@@ -6,12 +6,9 @@ import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
-import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -22,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -84,10 +80,7 @@ public final class JdbcDiscovery implements NodeRegistry {
      * @param leased whether all work takes leases
      */
     public record Settings(
-            @Nullable SharedStoreView store,
-            boolean moved,
-            boolean leased,
-            BooleanSupplier isSynchronized) {}
+            @Nullable SharedStoreView store, boolean moved, boolean leased, BooleanSupplier isSynchronized) {}
 
     /** Creates a backend without a connection. */
     public JdbcDiscovery(Database database, Settings settings) {

@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DuplicateKeyException;
 
 /** The statements of the table {@code p2p_node}. Times are those of the database's clock. Any thread. */
 final class NodeTable {

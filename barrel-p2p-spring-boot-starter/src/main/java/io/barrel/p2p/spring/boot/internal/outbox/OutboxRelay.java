@@ -136,7 +136,7 @@ public final class OutboxRelay implements SmartLifecycle {
         // The drain covers what was committed since a stop.
         committed.clear();
         OutboxDrain first = new OutboxDrain(table, reminders, false);
-        first.run(() -> node.node().isPresent());
+        first.run(() -> node.node().isPresent() && !node.hasForeignData());
         client.resumeHandlers();
         running = true;
         // No flush was scheduled for what was committed during the drain.
@@ -226,7 +226,7 @@ public final class OutboxRelay implements SmartLifecycle {
         // A node that is not synchronized may have no peer yet, or set its entries aside.
         OutboxDrain drain = new OutboxDrain(table, reminders, reminders.isSynchronized());
         try {
-            drain.run(this::isRunning);
+            drain.run(() -> running && !node.hasForeignData());
             onDrained(drain, known);
         } catch (RuntimeException e) {
             recovered.addAndGet(drain.recovered);

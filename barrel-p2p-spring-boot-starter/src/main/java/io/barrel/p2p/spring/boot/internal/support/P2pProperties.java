@@ -65,6 +65,7 @@ public record P2pProperties(
         return "P2pProperties[enabled=" + enabled + ", nodeName=" + nodeName + ", clusterName=" + clusterName
                 + ", bindAddress=" + bindAddress + ", listenPort=" + listenPort + ", advertiseAddress="
                 + advertiseAddress + ", dataDir=" + dataDir + ", contactNodes=" + contactNodes
-                + ", cookie=******, previousCookies=******, adoptDataOf=" + adoptDataOf + ", metadata=" + metadata + "]";
+                + ", cookie=******, previousCookies=******, adoptDataOf=" + adoptDataOf + ", metadata=" + metadata
+                + "]";
     }
 }
