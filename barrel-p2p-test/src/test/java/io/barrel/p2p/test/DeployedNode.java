@@ -33,7 +33,7 @@ final class DeployedNode {
     /** Whether it has made its first copy beside a node that was as outdated as after such a downtime. */
     boolean hasOutdatedSource;
 
-    /** Whether it has ever been synchronized with this disk. */
+    /** Whether it has ever been synchronized with this disk and this cluster. */
     boolean wasReady;
 
     /** The true time at which it last stopped running. */

@@ -298,6 +298,7 @@ final class Deployment implements SimProtocols.Listener {
         List<DeployedNode> contacts = nodes(node -> node.cluster == 0 && node.serves());
         checker.healed();
         foreign.forEach(node -> node.cluster = 0);
+        foreign.forEach(node -> node.wasReady = false);
         checker.regrouped();
         discover(List.of());
         for (DeployedNode node : foreign) {

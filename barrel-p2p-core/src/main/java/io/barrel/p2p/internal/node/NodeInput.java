@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.Lineages;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
@@ -145,6 +146,13 @@ public sealed interface NodeInput extends ProtocolInput {
 
     /** After {@link StepAside}: whether the later start stays, so that writes must fail, or this process goes on. */
     record Displaced(boolean displaced) implements NodeInput {}
+
+    /**
+     * The data directory or the tables belong to another cookie. For a directory, this precedes {@link Restored}.
+     *
+     * @param onAccepted run when a peer has shown a copy of one of these lineages; must not block
+     */
+    record ForeignData(Lineages lineages, Runnable onAccepted) implements NodeInput {}
 
     /** An input for one durable state. */
     record OfSync(String stateName, SyncInput input) implements NodeInput {}

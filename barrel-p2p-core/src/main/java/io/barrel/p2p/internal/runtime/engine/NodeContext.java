@@ -37,6 +37,7 @@ import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.DeletionCheck;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
+import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import io.barrel.p2p.internal.runtime.storage.StartupCheck;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
@@ -78,6 +79,7 @@ public final class NodeContext {
     final NodeKeys keys;
     final OpenedStore store;
     final DeletionCheck deletion;
+    final OwnerCheck owner;
 
     /** What is raised or checked here ends with this run. */
     final Problems problems;
@@ -129,7 +131,9 @@ public final class NodeContext {
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
             this.deletion = new DeletionCheck(data, failed);
+            this.owner = new OwnerCheck(config, store);
             checkAgainstDatabase(node, random);
+            owner.checkDirectory();
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew()),
@@ -186,7 +190,8 @@ public final class NodeContext {
     private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep).run(),
+                        database ->
+                                new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
                         () -> StartupCheck.skip(data.path()));
     }
 
@@ -216,6 +221,7 @@ public final class NodeContext {
         return shared.options(SharedStoreConfig.class)
                 .<Durability>map(database -> new SharedStoreDriver(
                         database,
+                        owner,
                         problems,
                         data.path(),
                         disk,

@@ -6,6 +6,7 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.base.concurrent.Tasks;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.client.MembershipPort;
 import io.barrel.p2p.internal.client.MessagingPort;
@@ -195,6 +196,8 @@ public final class NodeEngine
 
     /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
+        context.owner.start(
+                input -> Tasks.executeOrDrop(context.loop, () -> feed(input)), context.threads.disk, context.problems);
         store.restore(context.store.takeContent());
         store.watchDisk(context.problems);
         context.problems.check(() -> context.deletion.run().stream().map(StoreProblems::failing));
@@ -240,6 +243,11 @@ public final class NodeEngine
     /** Whether its cluster accepts the node. */
     public JoinStatus joinStatus() {
         return driver.joinStatus();
+    }
+
+    /** Whether the node must not use its stored data, which belongs to another cookie. Known from the start. */
+    public boolean hasForeignData() {
+        return context.owner.hasForeignData();
     }
 
     /** Whether other nodes keep this one out of their cluster, even if it has been synchronized without them. */

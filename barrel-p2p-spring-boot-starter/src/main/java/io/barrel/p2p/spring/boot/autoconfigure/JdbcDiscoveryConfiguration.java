@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
@@ -23,7 +22,6 @@ final class JdbcDiscoveryConfiguration {
             Database database,
             JdbcProperties properties,
             ObjectProvider<SharedStoreConfig> store,
-            ObjectProvider<BarrelP2pConfig> config,
             ObjectProvider<BarrelP2p> node) {
         return new JdbcDiscovery(
                 database,
@@ -31,7 +29,6 @@ final class JdbcDiscoveryConfiguration {
                         store.stream().map(SharedStoreConfig::view).findFirst().orElse(null),
                         properties.moved(),
                         properties.lease().always(),
-                        () -> config.getObject().auth(),
                         () -> node.getObject().synchronization().status().isSynchronized()));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.engine.ChannelGcConfig;
 import io.barrel.p2p.engine.MemoryConfig;
 import io.barrel.p2p.engine.ProblemConfig;
@@ -91,6 +92,7 @@ class P2pPropertiesTests {
         values.put("cookie", "s3cret");
         values.put("previous-cookies", "0ld,0lder");
         values.put("force-start", "true");
+        values.put("adopt-data-of", "green/3fa2");
         values.put("metadata.region", "eu");
         values.put("metadata.rackName", "R 7");
         values.put("metadata[rack_name]", "7");
@@ -163,6 +165,7 @@ class P2pPropertiesTests {
                 .isEqualTo(BarrelP2pConfig.builder()
                         .nodeName(NodeId.of("orders@host1"))
                         .clusterName("blue")
+                        .with(AdoptionConfig.of("green/3fa2"))
                         .bindAddress("127.0.0.1")
                         .listenPort(9100)
                         .advertiseHost("orders.example")

@@ -9,6 +9,8 @@ import io.barrel.p2p.spring.boot.autoconfigure.BarrelP2pCustomizer;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.test.internal.memory.MemoryStore;
 import java.time.Duration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** The problems of replicated data. */
@@ -74,6 +76,22 @@ class ReplicaProblemTests extends ProblemRows {
 
         begins("warning", generatedSubject());
         endsAfter("delete", () -> backups.files().forEach(file -> backups.delete(file.name())));
+    }
+
+    @Row(ProblemCode.FOREIGN_DATA)
+    void diskOfProductionStartsInStaging() {
+        Instance a = cluster.start("a");
+        cluster.join(a.map("flags").put("payments", "live"));
+        absentOn(a);
+
+        a.start("barrel.p2p.cookie=the-secret-of-staging");
+
+        String owner = begins("error", "directory").replaceFirst(".*\\((.+)\\).*", "$1");
+        assertThat(a.bean(ApplicationAvailability.class).getReadinessState())
+                .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+        String setting = "barrel.p2p.adopt-data-of=" + owner;
+        endsAfter(setting, () -> a.start(setting));
+        assertThat(a.map("flags").get("payments")).hasValue("live");
     }
 
     @Row(ProblemCode.WRONG_CLOCK)

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
-import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
-import io.barrel.p2p.security.AuthConfig;
-import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -21,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,21 +133,6 @@ abstract class JdbcDiscoveryContract {
     }
 
     @Test
-    void cookieIsOnRecordUntilItIsBeingChanged() throws IOException {
-        new Schema(database).create("p2p_entry");
-        JdbcDiscovery first = withCookies("first");
-        assertThat(first.owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-
-        first.claim();
-        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.THIS_CLUSTER);
-        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.ANOTHER_CLUSTER);
-
-        withCookies("second", "first").claim();
-        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
-    }
-
-    @Test
     void oldestRunningNodeComesFirstAndSilentOnesFreshestFirst() throws IOException {
         for (String name : List.of("stale", "staler", "young", "old")) {
             started(name);
@@ -249,19 +230,7 @@ abstract class JdbcDiscoveryContract {
     }
 
     static JdbcDiscovery.Settings settings(BooleanSupplier isSynchronized) {
-        return new JdbcDiscovery.Settings(
-                null, false, false, () -> AuthConfig.builder().build(), isSynchronized);
-    }
-
-    private JdbcDiscovery withCookies(String cookie, String... previous) throws IOException {
-        AuthConfig auth = AuthConfig.builder()
-                .cookie(Cookie.of(cookie))
-                .previousCookies(Stream.of(previous).map(Cookie::of).toList())
-                .build();
-        JdbcDiscovery backend = new JdbcDiscovery(
-                database, new JdbcDiscovery.Settings(new SharedStoreView(), false, false, () -> auth, () -> false));
-        backend.announce(peer(cookie));
-        return backend;
+        return new JdbcDiscovery.Settings(null, false, false, isSynchronized);
     }
 
     private JdbcDiscovery started(String name) throws IOException {
