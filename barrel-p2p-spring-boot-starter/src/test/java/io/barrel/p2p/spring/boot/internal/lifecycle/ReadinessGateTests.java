@@ -2,9 +2,14 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.inOrder;
 
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.internal.node.StartStatus;
+import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.MockSynchronization;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
@@ -18,6 +23,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.InOrder;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplication.AbandonedRunException;
@@ -94,6 +102,29 @@ class ReadinessGateTests {
         run(Object.class);
 
         assertThat(steps).containsExactly("CORRECT 0", "runner 0", "ready 0", "ACCEPTING_TRAFFIC 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nodeLearnsBeforeItsStartWhetherTheApplicationUsesData(boolean usesData) {
+        mock.sync.state = SyncState.SYNCHRONIZED;
+
+        run(usesData ? User.class : Object.class);
+
+        InOrder order = inOrder(mock.node);
+        order.verify(mock.node, atLeastOnce()).usesData(usesData);
+        order.verify(mock.node).start();
+    }
+
+    @Test
+    void memberThatIsAwaitedIsNamedWithTheWayOut(CapturedOutput output) {
+        StartWait wait = new StartWait(StartWait.Reason.MEMBERS, "b@h");
+        given(mock.node.startStatus()).willReturn(new StartStatus(wait, false, false, false, false));
+        at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
+
+        run(User.class);
+
+        assertThat(output).contains("waits for the former members b@h", "barrel.p2p.force-start=true");
     }
 
     @Test
