@@ -126,7 +126,7 @@ final class LineageTracker {
      * it has seen, while this copy may have adopted a later one since, or be about to.
      */
     boolean isInDoubtAtPeer(ReplicaEntry entry, ReplicaSummary peer) {
-        long horizon = Math.max(history.horizon(), isStale() ? staleUntil : 0);
+        long horizon = Math.max(history.isHorizonNew() ? history.horizon() : 0, isStale() ? staleUntil : 0);
         return peer.outdatedSince() < horizon
                 && (peer.lineage() == history.lineage() || peer.lineage() == 0 || history.lineage() == 0)
                 && table.isValue(entry)
@@ -141,9 +141,7 @@ final class LineageTracker {
         table.retention().onLateRemovalsPassedOn();
         reportUnconfirmed();
         history.onSyncCompleted(other);
-        if (history.raiseHorizon(other.horizon())) {
-            history.save();
-        }
+        history.adoptHorizon(other);
         return dropped;
     }
 

@@ -54,6 +54,9 @@ final class ReplicaHistory {
     /** When this node last wrote a value since its start. */
     private long writtenAt = Long.MIN_VALUE;
 
+    /** When this copy last took the horizon of another; 0 if it has not since the start. */
+    private long adoptedAt;
+
     private long ageAtStart;
     private boolean started;
     private boolean onDisk;
@@ -274,9 +277,20 @@ final class ReplicaHistory {
             }
             lineage = peer.lineage();
             lineageSince = peer.lineageSince();
-            raiseHorizon(peer.horizon());
-            save();
+            adoptHorizon(peer);
         }
+    }
+
+    /** This copy has nothing that a peer has removed, so it takes that peer's horizon if that is later. */
+    void adoptHorizon(ReplicaSummary peer) {
+        adoptedAt = wallMillis.getAsLong();
+        raiseHorizon(peer.horizon());
+        save();
+    }
+
+    /** Whether entries may still arrive that their senders chose by this copy's former horizon. */
+    boolean isHorizonNew() {
+        return Math.abs(wallMillis.getAsLong() - adoptedAt) < AntiEntropy.RESPONSE_TIMEOUT_MILLIS;
     }
 
     boolean isForeign(ReplicaSummary other) {
