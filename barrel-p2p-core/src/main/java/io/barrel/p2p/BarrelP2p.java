@@ -326,8 +326,8 @@ public final class BarrelP2p implements AutoCloseable {
      * @hidden
      */
     @InternalApi
-    public void usesData(boolean uses) {
-        shared.dataUse.set(uses ? DataUse.USED : DataUse.NONE);
+    public void declare(DataUse use) {
+        shared.dataUse.set(use);
     }
 
     private <T> T used(T capability) {

@@ -13,9 +13,7 @@ import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.internal.io.disk.MembersFile;
 import io.barrel.p2p.internal.io.storage.EntryStore;
-import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.map.MapFormat;
@@ -474,11 +472,10 @@ class ReleasedDataTests {
         @Test
         void podThatHasServedRecordsItsMembers() {
             BarrelP2p pod = startSynchronized(POD);
-            MembersFile file = new MembersFile(pod.node().orElseThrow().dataDir());
+            Path file = pod.node().orElseThrow().dataDir().resolve("node.served");
 
             await().atMost(AWAIT_TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(file.read().map(LastMembers::names)).hasValue(List.of(POD)));
+                    .untilAsserted(() -> assertThat(file).content().endsWith(POD + "\n"));
         }
 
         /** The node wrote one value, was reset with its database, and wrote another. */

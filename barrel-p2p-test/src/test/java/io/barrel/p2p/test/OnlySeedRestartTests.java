@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.engine.StartConfig;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.testsupport.LogCapture;
@@ -127,7 +128,9 @@ class OnlySeedRestartTests {
     void recordHasNamesAndNoAddresses() {
         start(2, node -> {});
 
-        assertThat(file("node.served")).content().matches("barrel-p2p members 1\nat \\d+\nn1@test\nn2@test\n");
+        assertThat(file("node.served"))
+                .content()
+                .matches("barrel-p2p members 1\nat \\d+\nincarnation \\d+\nn1@test\nn2@test\n");
     }
 
     @ParameterizedTest
@@ -142,6 +145,20 @@ class OnlySeedRestartTests {
         }
 
         assertThat(restartSeed().compareTo(WAIT) < 0).isEqualTo(memberReturns);
+    }
+
+    /** The last release leaves the names as they are, whoever comes and goes while it runs. */
+    @Test
+    void recordFromBeforeARollbackIsIgnored() throws IOException {
+        start(2, node -> {});
+        Path names = file("node.served");
+        byte[] beforeRollback = Files.readAllBytes(names);
+        cluster.stop(cluster.node(1));
+        restartSeed();
+        cluster.stop(seed);
+        Files.write(names, beforeRollback);
+
+        assertThat(restartSeed()).isLessThan(SECOND);
     }
 
     @Test
@@ -162,6 +179,7 @@ class OnlySeedRestartTests {
                 .configure((node, index) -> change.accept(node))
                 .inMemory();
         seed = cluster.node(0);
+        seed.p2p().declare(DataUse.USED);
         while (cluster.nodes().size() < size) {
             cluster.add();
         }

@@ -9,10 +9,9 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /**
  * The links of all nodes: how they are dialled, carry messages, are lost, become idle and end. The two ends notice a
@@ -167,21 +166,16 @@ final class SimLinks {
     }
 
     private NodeInput.ContactsTried failureOf(SimNode node, List<SimNode> contacts, ContactSearchResult ifNone) {
-        Map<Boolean, List<String>> refusing = contacts.stream()
-                .collect(Collectors.partitioningBy(
-                        contact -> contact.isResponsive()
-                                && paths.canConnect(node, contact)
-                                && clocksDiffer(node, contact),
-                        Collectors.mapping(contact -> contact.id().value(), Collectors.toList())));
+        List<String> refusing = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        for (SimNode contact : contacts) {
+            boolean refuses = contact.isResponsive() && paths.canConnect(node, contact) && clocksDiffer(node, contact);
+            (refuses ? refusing : silent).add(contact.id().value());
+        }
         return new NodeInput.ContactsTried(
                 contacts.isEmpty() ? ifNone : ContactSearchResult.UNANSWERED,
-                refusing.get(true).size(),
-                new SeedResults(
-                        refusing.get(false),
-                        refusing.get(true),
-                        !network.contactsOf(node).isEmpty(),
-                        false,
-                        false));
+                refusing.size(),
+                new SeedResults(silent, refusing, !network.contactsOf(node).isEmpty(), false, false));
     }
 
     private void joinThrough(SimNode node, SimNode contact, boolean requested) {

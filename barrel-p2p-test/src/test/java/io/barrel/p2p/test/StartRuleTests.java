@@ -7,6 +7,7 @@ import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node may start without its cluster, unless it knows of somebody who may have newer data. */
@@ -103,7 +105,7 @@ class StartRuleTests {
         scaleThreeToOneAndStop((node, index) -> {});
         TestNode gateway = cluster.add();
         cluster.stop(gateway);
-        gateway.p2p().usesData(false);
+        gateway.p2p().declare(DataUse.NONE);
 
         restart(3, 1, 2);
         awaitStarted(MINUTE, 3);
@@ -113,6 +115,43 @@ class StartRuleTests {
         restart(0);
         awaitStarted(PROMPTLY, 0, 1, 2);
         assertNothingReturns();
+    }
+
+    @Test
+    void nodeWithoutDataTakesNoExitForTheOthers() {
+        start(2, (node, index) -> {});
+        cluster.nodes().forEach(cluster::stop);
+        cluster.add().p2p().declare(DataUse.NONE);
+        cluster.advance(TIMEOUT.plus(MINUTE));
+
+        restart(0);
+        cluster.advance(MINUTE);
+
+        assertWaiting(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSSIBLE", "USED"})
+    void nodeThatHasServedWithoutEntriesWaitsOnlyIfItIsSureToUseThem(DataUse use) {
+        start(2, (node, index) -> {});
+        cluster.nodes().forEach(cluster::stop);
+        cluster.node(0).p2p().declare(use);
+
+        restart(0);
+        cluster.advance(MINUTE);
+
+        assertThat(hasStarted(0)).isEqualTo(use == DataUse.POSSIBLE);
+    }
+
+    @Test
+    void lastNodeStartsAloneAlsoAfterALeave() {
+        start(2, (node, index) -> {});
+        cluster.stop(cluster.node(0));
+        cluster.node(1).p2p().leave().toCompletableFuture().join();
+
+        restart(1);
+
+        awaitStarted(MINUTE, 1);
     }
 
     /** Nodes with a shared directory do not wait, so only the record of their downtime protects the cluster. */

@@ -6,6 +6,7 @@ import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.StartConfig;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.Peer;
@@ -54,8 +55,8 @@ class WrongCookieRolloutTests {
     @Test
     void oneNodeWithAnotherCookieDoesNotStopTheFirstStartOfTwoOthersWithoutData() {
         try (InMemoryCluster cluster = start(index -> index == 0)) {
-            cluster.add().p2p().usesData(false);
-            cluster.add().p2p().usesData(false);
+            cluster.add().p2p().declare(DataUse.NONE);
+            cluster.add().p2p().declare(DataUse.NONE);
             cluster.advance(LONG);
 
             assertThat(List.of(cluster.node(1), cluster.node(2))).allMatch(WrongCookieRolloutTests::isSynchronized);

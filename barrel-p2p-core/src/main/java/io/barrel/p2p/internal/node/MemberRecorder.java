@@ -64,8 +64,10 @@ final class MemberRecorder {
 
     /** The node is about to leave for good, so its next start is not to wait for these members. */
     void onDeparting() {
-        if (isMember && !start.isProvisional()) {
+        if (isMember && !start.isProvisional() && roster.countPresent() > 1) {
             context.effects.storage().forgetMembers();
+        } else {
+            save();
         }
         isMember = false;
     }

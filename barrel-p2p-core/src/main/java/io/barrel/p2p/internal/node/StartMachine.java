@@ -59,6 +59,7 @@ final class StartMachine implements StartPort {
     private List<String> refusing = List.of();
     private boolean started;
     private boolean isEmpty;
+    private boolean hasServedWithoutEntries;
     private boolean hadPeers;
     private boolean areTablesCurrent = true;
 
@@ -97,7 +98,8 @@ final class StartMachine implements StartPort {
             started = true;
             startedAt = context.now;
             reviewedAt = context.now;
-            isEmpty = conditions.recorded().isEmpty() && all(view -> !view.hasData());
+            isEmpty = conditions.recorded().isEmpty() && all(view -> !view.hasData() || !view.hasLineage());
+            hasServedWithoutEntries = wasInService && all(view -> !view.hasData() && view.entries() == 0);
             // A clock that was ahead must not make this record the latest for ever.
             latest = new LastMembers(Math.min(latest.at(), wallMillis.getAsLong()), latest.names());
             review();
@@ -153,11 +155,16 @@ final class StartMachine implements StartPort {
 
     /** Whether the node must take no leaderships, shards or jobs yet. */
     boolean holdsWork() {
-        return conditions.dataUse().get() == DataUse.USED && mustWait() && !any(SyncView::hasNeighbourInService);
+        return conditions.dataUse().get().holdsApplication() && mustWait() && !any(SyncView::hasNeighbourInService);
     }
 
     private boolean isHeldKind() {
-        return conditions.exemption() == Exemption.NONE && conditions.dataUse().get() != DataUse.NONE;
+        return conditions.exemption() == Exemption.NONE && usesData();
+    }
+
+    private boolean usesData() {
+        DataUse use = conditions.dataUse().get();
+        return use == DataUse.USED || (use != DataUse.NONE && !hasServedWithoutEntries);
     }
 
     @Override
@@ -196,7 +203,9 @@ final class StartMachine implements StartPort {
                 || context.join.servesFromTables()
                 || all(SyncView::hasServedCopy);
         isTentative &= pods == null || !(pods.listsSelf() && pods.hasUnreachedReadyPod());
-        boolean timedOut = Duration.ofMillis(waitedMillis).compareTo(config.bootstrapTimeout()) >= 0;
+        // A node without data that does not wait needs no exit, and must not take one for the others.
+        boolean hasExit = usesData() || pods != null;
+        boolean timedOut = hasExit && Duration.ofMillis(waitedMillis).compareTo(config.bootstrapTimeout()) >= 0;
         setWait(isExcused || isTentative ? null : rule.decide(timedOut).orElse(null));
         boolean hasPassed = wait == null
                 && all(SyncView::hasBeenSynchronized)
@@ -247,7 +256,9 @@ final class StartMachine implements StartPort {
                 areTablesCurrent && all(SyncView::hasStoredCopy),
                 latest.at() != 0,
                 missing,
-                wallMillis.getAsLong() - latest.at() >= retention && any(SyncView::hasData),
+                wallMillis.getAsLong() - latest.at() >= retention
+                        && any(SyncView::hasData)
+                        && conditions.exemption() == Exemption.NONE,
                 wasInService,
                 isEmpty,
                 hadMembers() && !wasInService && !hadPeers,

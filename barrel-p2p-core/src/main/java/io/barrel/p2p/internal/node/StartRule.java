@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param hasTables whether it has read a database that has the cluster's entries
  * @param hasRecord whether members are on record, here or on a node that is present
  * @param missing those of them that are not present
- * @param isOutdated whether it has data, and that record is older than the tombstone retention
+ * @param isOutdated whether it has data and is not exempt, and that record is older than the tombstone retention
  * @param wasInService whether its own data directory has such a record
- * @param isEmpty whether its data directory had neither a record nor data
+ * @param isEmpty whether its data directory had no record, and no data that was ever synchronized
  * @param expectsDials whether it is alone, and has had members whose names it does not know
  * @param failedDials the nodes that have dialled it in vain, and are no members
  * @param hasPeers whether another member is present
@@ -54,6 +54,11 @@ record StartRule(
             return waitFor(Reason.REFUSED, refusing);
         } else if (hasTables) {
             return Optional.empty();
+        } else if (pods != null
+                && !isIdle
+                && !timedOut
+                && !(hasPeers && pods.unreached().isEmpty())) {
+            return waitFor(Reason.SEARCHING, List.of());
         } else if (!missing.isEmpty() && isOutdated) {
             return waitFor(Reason.OUTDATED, missing);
         } else if (timedOut) {
@@ -72,8 +77,7 @@ record StartRule(
             return waitFor(Reason.SILENT_SEEDS, silent);
         }
         boolean listens = seeds.listsSelf() && !seeds.hasOthers() && !hasListened;
-        boolean mayMissReadyPod = pods != null && !isIdle && !(hasPeers && silent.isEmpty());
-        return listens || mayMissReadyPod || !isSettled ? waitFor(Reason.SEARCHING, List.of()) : Optional.empty();
+        return listens || !isSettled ? waitFor(Reason.SEARCHING, List.of()) : Optional.empty();
     }
 
     /** Pods that refuse this one have no newer data if none is ready, while this one may have the only copy. */

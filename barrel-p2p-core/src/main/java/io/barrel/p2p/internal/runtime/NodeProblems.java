@@ -6,7 +6,6 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
-import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
@@ -158,7 +157,7 @@ final class NodeProblems {
         }
         StartWait wait = engine.startStatus().awaited();
         if (wait != null && !sync.hasBeenSynchronized() && wait.reason() != StartWait.Reason.SEARCHING) {
-            return shared.dataUse.get() == DataUse.USED
+            return shared.dataUse.get().holdsApplication()
                     ? Stream.of(ProblemCode.NOT_SYNCHRONIZED.warning(null, wait.cause(), wait.fix()))
                     : Stream.empty();
         }

@@ -18,36 +18,50 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The record of members in a data directory. It has no addresses, so that a copy of the directory dials nobody.
- * {@code node.served} has the time in milliseconds since 1970, and the names:
+ * {@code node.served} has the time in milliseconds since 1970, the last incarnation for which it holds, and the names,
+ * of which the first is that of the node:
  *
  * <pre>
  * barrel-p2p members 1
  * at 1767225600000
+ * incarnation 115816896921600000
  * orders@host-1
  * orders@host-2
  * </pre>
  *
  * The empty file {@code node.joined} says that the node has other members, whether or not their names are known.
- * Release 9 leaves both files empty. The methods block on the disk, and log what fails.
+ * Release 9 creates both files empty, and does not update the names. The methods block on the disk, and log what fails.
  */
-public record MembersFile(Path directory) {
+public record MembersFile(DataDirectory data) {
 
     private static final String NAMES = "node.served";
     private static final String MARKER = "node.joined";
     private static final String HEADER = "barrel-p2p members 1";
     private static final String AT = "at ";
+    private static final String INCARNATION = "incarnation ";
     private static final int MAX_BYTES = 64 << 10;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.disk.DataDirectory");
 
-    /** The record; {@link LastMembers#UNKNOWN} if the node has had members of unknown names, and empty without any. */
-    public Optional<LastMembers> read() {
-        Path file = directory.resolve(NAMES);
-        boolean hadMembers = Files.isRegularFile(directory.resolve(MARKER));
+    /**
+     * The record; {@link LastMembers#UNKNOWN} if the node has had members of unknown names, and empty without any.
+     * Called before the next incarnation begins, for which the caller then writes the record again.
+     */
+    public Optional<LastMembers> read(NodeId self) {
+        Path file = data.path().resolve(NAMES);
+        boolean hadMembers = Files.isRegularFile(data.path().resolve(MARKER));
         try {
             if (Files.exists(file) && Files.size(file) > 0) {
-                LastMembers members = parse(UserText.decode(SecureFiles.readBounded(file, MAX_BYTES)));
-                return Optional.of(hadMembers && members.names().size() == 1 ? LastMembers.UNKNOWN : members);
+                List<String> lines = UserText.decode(SecureFiles.readBounded(file, MAX_BYTES))
+                        .lines()
+                        .map(String::strip)
+                        .toList();
+                LastMembers members = parse(lines);
+                if (members.names().get(0).equals(self)
+                        && number(lines.get(2), INCARNATION) >= data.incarnation()
+                        && (members.names().size() > 1 || !hadMembers)) {
+                    return Optional.of(members);
+                }
             }
         } catch (IOException | MalformedInputException e) {
             log.atWarn()
@@ -59,26 +73,37 @@ public record MembersFile(Path directory) {
         return hadMembers ? Optional.of(LastMembers.UNKNOWN) : Optional.empty();
     }
 
-    static LastMembers parse(String text) {
-        List<String> lines =
-                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        if (lines.size() < 3 || !lines.get(0).equals(HEADER)) {
-            throw new MalformedInputException("expected the line '" + HEADER + "', a time and names");
+    private static LastMembers parse(List<String> lines) {
+        if (lines.size() < 4 || !lines.get(0).equals(HEADER)) {
+            throw new MalformedInputException("expected the line '" + HEADER + "', a time, an incarnation and names");
         }
-        Bounds.atMost("names", lines.size() - 2, LastMembers.MAX_NAMES);
+        Bounds.atMost("names", lines.size() - 3, LastMembers.MAX_NAMES);
         return new LastMembers(
-                Bounds.parse(FormatVersion.value(lines.get(1), AT), 1, Long.MAX_VALUE - 1, "the time is malformed"),
-                lines.stream().skip(2).map(NodeId::of).toList());
+                number(lines.get(1), AT), lines.stream().skip(3).map(NodeId::of).toList());
+    }
+
+    private static long number(String line, String key) {
+        return Bounds.parse(
+                FormatVersion.value(line, key), 1, Long.MAX_VALUE - 1, "a number is malformed or out of range");
     }
 
     /** Replaces the record. {@link LastMembers#UNKNOWN} only adds the marker. */
     public void write(LastMembers members) {
-        Path marker = directory.resolve(MARKER);
+        Path marker = data.path().resolve(MARKER);
         try {
             if (!members.names().isEmpty()) {
                 String names = members.names().stream().map(NodeId::value).collect(Collectors.joining("\n"));
-                String text = HEADER + '\n' + AT + members.at() + '\n' + names + '\n';
-                new SecureFiles().write(directory.resolve(NAMES), text.getBytes(StandardCharsets.UTF_8));
+                String text = HEADER
+                        + '\n'
+                        + AT
+                        + members.at()
+                        + '\n'
+                        + INCARNATION
+                        + data.incarnation()
+                        + '\n'
+                        + names
+                        + '\n';
+                new SecureFiles().write(data.path().resolve(NAMES), text.getBytes(StandardCharsets.UTF_8));
             }
             if (members.names().size() == 1) {
                 Files.deleteIfExists(marker);
@@ -93,8 +118,8 @@ public record MembersFile(Path directory) {
     /** Deletes the record. */
     public void delete() {
         try {
-            Files.deleteIfExists(directory.resolve(MARKER));
-            Files.deleteIfExists(directory.resolve(NAMES));
+            Files.deleteIfExists(data.path().resolve(MARKER));
+            Files.deleteIfExists(data.path().resolve(NAMES));
         } catch (IOException e) {
             warn(e);
         }
@@ -104,7 +129,7 @@ public record MembersFile(Path directory) {
         log.atWarn()
                 .log(
                         "The members cannot be recorded in {} ({}), so the next start may wait for the wrong ones",
-                        directory,
+                        data.path(),
                         FileProblem.of(cause));
     }
 }

@@ -26,6 +26,7 @@ public final class SyncView {
     volatile boolean hasNeighboursCopies;
     volatile boolean hasNeighbourInService;
     volatile boolean hasData;
+    volatile boolean hasLineage;
     volatile int entries;
     volatile int expectedEntries;
     volatile int tombstones;
@@ -71,6 +72,11 @@ public final class SyncView {
     /** Whether it has ever held entries other than jobs. */
     public boolean hasData() {
         return hasData;
+    }
+
+    /** Whether it has been synchronized in this run or an earlier one, or is a complete copy of one that has. */
+    public boolean hasLineage() {
+        return hasLineage;
     }
 
     /** How many entries it holds, tombstones included. */

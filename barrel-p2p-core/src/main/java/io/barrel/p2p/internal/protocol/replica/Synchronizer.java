@@ -356,7 +356,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                         ? reconciler != null && history.hasUnconfirmedWrites()
                         : history.hasUncheckedDowntime()
                                 || history.hasUnconfirmedWrites()
-                                || ports.start().isProvisional());
+                                || isProvisional()
+                                || (ports.start().isProvisional() && neighbours.isAnyInService()));
     }
 
     private void requestConfirmation() {
@@ -476,6 +477,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         view.hasNeighboursCopies = isSynchronized && neighbours.areCopied();
         view.hasNeighbourInService = neighbours.isAnyInService();
         view.hasData = table.hasHadData();
+        view.hasLineage = history.lineage() != 0;
         view.entries = table.tree.size();
         view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.maxEntries());
         view.tombstones = table.tombstones();

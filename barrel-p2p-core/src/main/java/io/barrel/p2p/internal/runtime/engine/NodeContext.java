@@ -27,6 +27,7 @@ import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.node.StartConditions;
 import io.barrel.p2p.internal.node.StartConditions.Exemption;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
+import io.barrel.p2p.internal.protocol.replica.LastMembers;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
@@ -80,6 +81,7 @@ public final class NodeContext {
     final OpenedStore store;
     final DeletionCheck deletion;
     final OwnerCheck owner;
+    private final Optional<LastMembers> lastMembers;
 
     /** What is raised or checked here ends with this run. */
     final Problems problems;
@@ -134,10 +136,16 @@ public final class NodeContext {
             this.owner = new OwnerCheck(config, store);
             checkAgainstDatabase(node, random);
             owner.checkDirectory();
+            MembersFile members = new MembersFile(data);
+            // A node whose store was damaged is not the one that has all data.
+            this.lastMembers = members.read(node)
+                    .filter(last ->
+                            last.names().size() != 1 || store.status().damaged().isEmpty());
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew()),
                     runtime.clock().instant().get(ChronoField.MICRO_OF_SECOND) % 1_000));
+            lastMembers.ifPresent(members::write);
 
             String bindAddress = guard.bindAddress();
             this.bound = runtime.bind(transportConfig(bindAddress, failed));
@@ -180,7 +188,7 @@ public final class NodeContext {
         EntryStore entries = shared.runtime.store(shared.config.dataDir());
         try {
             new OpenedStore(entries, shared.storeStatus).clear();
-            new MembersFile(data.path()).delete();
+            new MembersFile(data).delete();
         } finally {
             entries.close();
             data.close();
@@ -195,7 +203,6 @@ public final class NodeContext {
                         () -> StartupCheck.skip(data.path()));
     }
 
-    /** Reads the record of members. A node whose store was damaged is not the one that has all data. */
     StartConditions startConditions() {
         Exemption exemption;
         if (LoopbackGuard.isOpen(config.auth()) || config.parts().contains(LoopbackGuard.InTest.INSTANCE)) {
@@ -206,13 +213,7 @@ public final class NodeContext {
             exemption = Exemption.NONE;
         }
         return new StartConditions(
-                new MembersFile(data.path())
-                        .read()
-                        .filter(members -> members.names().size() != 1
-                                || store.status().damaged().isEmpty()),
-                exemption,
-                shared.options(ReadyName.class).isPresent(),
-                shared.dataUse::get);
+                lastMembers, exemption, shared.options(ReadyName.class).isPresent(), shared.dataUse::get);
     }
 
     /** The database if the node has one, and otherwise its disk. */

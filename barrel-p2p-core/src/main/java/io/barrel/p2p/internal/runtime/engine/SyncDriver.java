@@ -106,7 +106,7 @@ final class SyncDriver implements StorageEffects {
         this.durability = durability;
         this.machine = machine;
         this.cutOff = cutOff;
-        this.membersFile = new MembersFile(context.data.path());
+        this.membersFile = new MembersFile(context.data);
         this.saveMembers = new CoalescingTask(context.threads.disk, () -> {
             if (!context.data.isDeleted()) {
                 Optional.ofNullable(members).ifPresentOrElse(membersFile::write, membersFile::delete);

@@ -217,6 +217,8 @@ final class LoadAttackFixture implements AutoCloseable {
         try (Stream<Path> own = Files.walk(AttackFixture.directory(node));
                 Stream<Path> beside = Files.list(base)) {
             return Stream.concat(own, beside.filter(path -> !path.toString().endsWith("-trusts")))
+                    // The node records its members whenever they change.
+                    .filter(path -> !path.getFileName().toString().matches("node\\.(served|joined).*"))
                     .collect(Collectors.toCollection(TreeSet::new));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

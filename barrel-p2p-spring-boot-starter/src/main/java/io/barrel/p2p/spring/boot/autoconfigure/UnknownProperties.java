@@ -58,8 +58,8 @@ final class UnknownProperties
     /** A wrong separator, or braces in YAML, make the cookie a part of its key. */
     private static final Pattern AFTER_COOKIE = Pattern.compile("(?is)(?<=cookies?)(?!\\[\\d+]$|.only.nodes)[^\\w-].*");
 
-    /** JdbcFence reads it while the rest of its section is off. */
-    private static final String ALSO_OF_THE_FENCE = "jdbc.table-prefix";
+    /** JdbcFence reads the first, and the node the second, while the rest of their section is off. */
+    private static final Set<String> ALWAYS_READ = Set.of("jdbc.table-prefix", "health.bootstrap-timeout");
 
     /** Environment variables that Kubernetes and Docker set in containers for a service named {@code barrel-p2p}. */
     private static final Pattern OF_A_SERVICE =
@@ -192,7 +192,7 @@ final class UnknownProperties
                         "Add spring-cloud-commons and leave its discovery on, or set " + enabled + "=false.");
             default -> Optional.empty();
         };
-        return fix.filter(any -> !environment.containsProperty(enabled) && !property.equals(ALSO_OF_THE_FENCE))
+        return fix.filter(any -> !environment.containsProperty(enabled) && !ALWAYS_READ.contains(property))
                 .filter(any -> !key.value().equals("false"))
                 .map(text -> key.ignored("has no effect, because its feature is not active", text));
     }

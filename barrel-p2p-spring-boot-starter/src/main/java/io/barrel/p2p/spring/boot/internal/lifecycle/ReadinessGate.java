@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.client.schedule.SchedulesClient;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.JoinStatus;
 import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
@@ -72,26 +73,28 @@ public final class ReadinessGate implements DisposableBean {
 
     /** Tells the node whether it has to wait for nodes that may have newer data. */
     public void beforeNodeStart() {
-        node.usesData(usesState(ownerContext));
+        if (!usesState(ownerContext)) {
+            node.declare(DataUse.NONE);
+        }
     }
 
     /** Whether this context, or one that was asked about before, uses maps, reminders or jobs. Any thread. */
     boolean usesState(ConfigurableApplicationContext context) {
         if (!usesState && new ReplicatedStateDetector(context).exists()) {
-            onStateUsed();
+            usesState = true;
+            node.declare(use(context));
         }
         return usesState;
     }
 
-    private void onStateUsed() {
-        usesState = true;
-        node.usesData(true);
+    private static DataUse use(ConfigurableApplicationContext context) {
+        return new ReplicatedStateDetector(context).isCertain() ? DataUse.USED : DataUse.POSSIBLE;
     }
 
     /** Returns when the node is synchronized, and these lazy beans have been created. */
     void beforeRunners(ConfigurableApplicationContext context, List<String> lazyBeans) {
         if (!lazyBeans.isEmpty()) {
-            onStateUsed();
+            usesState = true;
         }
         synchronize(context);
         lazyBeans.forEach(context::getBean);
@@ -145,6 +148,12 @@ public final class ReadinessGate implements DisposableBean {
                 return;
             }
             Optional<String> obstacle = sync.problem().or(() -> obstacle(info));
+            if (obstacle.isEmpty() && waited.compareTo(PROGRESS_PERIOD) >= 0) {
+                // Not at once: a member in service usually ends such a wait within a second.
+                obstacle = Optional.ofNullable(node.startStatus().awaited())
+                        .filter(wait -> wait.reason().needsOperator())
+                        .map(StartWait::toString);
+            }
             if (obstacle.isPresent()) {
                 if (waited.compareTo(nextError) > 0) {
                     nextError = waited.plus(ERROR_PERIOD);
@@ -160,10 +169,7 @@ public final class ReadinessGate implements DisposableBean {
         if (node.joinStatus().isBlocked()) {
             return Optional.of(ReadinessSnapshot.refusal(node.joinStatus(), info));
         }
-        StartWait wait = node.startStatus().awaited();
-        if (wait != null && wait.reason().needsOperator()) {
-            return Optional.of(wait.toString());
-        }
+
         return database == null ? Optional.empty() : database.view().problem();
     }
 

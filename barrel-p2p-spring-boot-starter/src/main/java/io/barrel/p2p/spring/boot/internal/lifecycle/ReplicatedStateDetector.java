@@ -55,12 +55,21 @@ final class ReplicatedStateDetector {
                 .toList();
     }
 
+    /** Whether they are used for sure, and cannot only be looked up. */
+    boolean isCertain() {
+        return isRequested() || injectsMapsOrReminders();
+    }
+
+    private boolean isRequested() {
+        // These two beans are lazy: if they exist, they were requested.
+        return beans.containsSingleton("p2pMaps")
+                || beans.containsSingleton("p2pTypedReminders")
+                || users().stream().anyMatch(ReplicatedStateUser::usesState);
+    }
+
     boolean exists() {
         return context.getEnvironment().getProperty("spring.main.lazy-initialization", Boolean.class, false)
-                // These two beans are lazy: if they exist, they were requested.
-                || beans.containsSingleton("p2pMaps")
-                || beans.containsSingleton("p2pTypedReminders")
-                || users().stream().anyMatch(ReplicatedStateUser::usesState)
+                || isRequested()
                 || Stream.of(beans.getBeanDefinitionNames()).anyMatch(bean -> isUser(bean, false));
     }
 

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.inOrder;
 
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.StartStatus;
 import io.barrel.p2p.internal.node.StartWait;
 import io.barrel.p2p.spring.boot.MockNode;
@@ -112,7 +113,7 @@ class ReadinessGateTests {
         run(usesData ? User.class : Object.class);
 
         InOrder order = inOrder(mock.node);
-        order.verify(mock.node, atLeastOnce()).usesData(usesData);
+        order.verify(mock.node, atLeastOnce()).declare(usesData ? DataUse.POSSIBLE : DataUse.NONE);
         order.verify(mock.node).start();
     }
 
