@@ -13,6 +13,7 @@ import io.barrel.p2p.claim.PartitionPolicy;
 import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.internal.client.lock.LockStatus;
 import io.barrel.p2p.internal.client.lock.Locks;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.Scope;
@@ -66,6 +67,8 @@ class LockFailoverTests {
             cluster.take(cluster.node(0), DAY, DAY).unlock();
 
             cluster.nodes.nodes().forEach(crash ? cluster.nodes::crash : cluster.nodes::stop);
+            // As the starter does for an application that has only locks.
+            cluster.node(1).p2p().declare(DataUse.NONE);
             cluster.nodes.restart(cluster.node(1));
 
             cluster.assertLocked(cluster.node(1));
