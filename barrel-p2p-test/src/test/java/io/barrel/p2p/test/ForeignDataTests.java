@@ -9,6 +9,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.AdoptionConfig;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.io.disk.DataOwner;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.map.MapFormat;
@@ -86,6 +87,36 @@ class ForeignDataTests {
                 .as("the setting that is left behind adopts nothing else")
                 .isThrownBy(() -> start("a", "secret"))
                 .withMessageContaining("cluster 'store'");
+    }
+
+    @Test
+    void adoptedSnapshotIsNoLongerACopyOfProduction() {
+        BarrelP2p production = serve("p", "production");
+        acknowledge(prices(production).put("tea", "9"));
+        serve("s", "production", "p");
+        serve("t", "production", "p");
+        stop("p");
+        stop("t");
+        adopted = DataOwner.of(
+                        "shop",
+                        AuthConfig.builder().cookie(Cookie.of("production")).build())
+                .id();
+        start("s", "staging");
+        BarrelP2p staging = serve("t", "staging", "s");
+        assertThat(prices(staging).snapshot()).isEqualTo(PRICES);
+        acknowledge(prices(staging).clear());
+        network.time().advance(LONG);
+        assertThat(staging.problems().current()).isEmpty();
+        stop("s");
+        stop("t");
+        adopted = "";
+        production = serve("p", "production");
+
+        BarrelP2p moved = start("s", "production", "p");
+        network.time().advance(LONG);
+
+        assertThat(isSynchronized(moved)).isFalse();
+        assertThat(prices(production).snapshot()).isEqualTo(PRICES);
     }
 
     @Test
@@ -170,8 +201,10 @@ class ForeignDataTests {
 
         adopted = formerOwner(problems(a));
         serve("a", "staging", "b");
-        await(() -> isSynchronized(b) && !mailed.isEmpty());
-        assertThat(prices(b).snapshot()).isEqualTo(PRICES);
+        await(() -> !mailed.isEmpty());
+        network.time().advance(LONG);
+        assertThat(isSynchronized(b)).as("each snapshot is adopted on purpose").isFalse();
+        assertThat(prices(serve("b", "staging", "a")).snapshot()).isEqualTo(PRICES);
     }
 
     @Test
@@ -192,6 +225,7 @@ class ForeignDataTests {
                 "new old,new",
                 "old new,new old,new",
                 "new old,old",
+                "new old,old,new",
                 "mistyped old,new old,new",
                 "newer new old,newer"
             })

@@ -76,6 +76,12 @@ public record DataOwner(String clusterName, long cookieTags) {
         return hasAny(accepted(auth));
     }
 
+    /** Whether this record has passed from the cookie of these settings to one that they do not accept. */
+    public boolean hasRotatedFrom(AuthConfig auth) {
+        DataOwner current = new DataOwner(clusterName, cookieTags % (1 << TAG_BITS));
+        return hasAny(List.of(auth.cookie())) && !current.sharesCookieWith(auth);
+    }
+
     /** Whether no secret is on record, so that the data passes to any cookie. */
     public boolean hasNoSecret() {
         return cookieTags == 0 || hasAny(Cookie.published());

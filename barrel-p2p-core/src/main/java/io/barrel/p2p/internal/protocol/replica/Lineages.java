@@ -30,6 +30,11 @@ public record Lineages(List<Long> numbers) {
                 .toList());
     }
 
+    /** The history record of a disk with another origin, which is the same on all disks that this owner adopts. */
+    public static ReplicaEntry withNewOrigin(ReplicaEntry history, String owner) {
+        return ReplicaHistory.withOriginShifted(history, owner.hashCode() << 2 | 2);
+    }
+
     /** Whether a lineage has the origin of one of these. Lineages are random, so one state is proof enough. */
     public boolean includes(long lineage) {
         return lineage != 0 && numbers.stream().anyMatch(own -> own != 0 && !ReplicaHistory.areForeign(own, lineage));

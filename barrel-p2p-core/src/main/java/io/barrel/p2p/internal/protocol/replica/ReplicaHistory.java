@@ -112,6 +112,15 @@ final class ReplicaHistory {
         }
     }
 
+    /** The same record, with an even number added to the origin of its lineage if it has one. */
+    static ReplicaEntry withOriginShifted(ReplicaEntry record, int distance) {
+        ByteBuffer numbers = ByteBuffer.wrap(record.version().toByteArray());
+        if (numbers.remaining() == BYTES && numbers.getLong(0) != 0) {
+            numbers.putInt(Integer.BYTES, numbers.getInt(Integer.BYTES) + distance);
+        }
+        return new ReplicaEntry(KEY, ByteString.copyFrom(numbers), record.value());
+    }
+
     /** Until when the copy that has written the restored record followed its cluster. */
     long upToDateUntil() {
         return outdatedSince() == 0 ? ranUntil : outdatedSince();

@@ -132,7 +132,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
-            this.deletion = new DeletionCheck(data, failed);
+            this.deletion = new DeletionCheck(data, !config.parts().contains(LoopbackGuard.InTest.INSTANCE), failed);
             this.owner = new OwnerCheck(config, store);
             checkAgainstDatabase(node, random);
             owner.checkDirectory();

@@ -8,14 +8,15 @@ import java.util.function.Consumer;
 
 /**
  * Fails a node whose data directory was deleted while it runs. Reads the disk. Any thread but the loop may call it.
+ * @param enabled false in a Spring test, whose cached context outlives a temporary directory
  *
  * @param failed stops the node
  */
-public record DeletionCheck(DataDirectory data, Consumer<Throwable> failed) {
+public record DeletionCheck(DataDirectory data, boolean enabled, Consumer<Throwable> failed) {
 
     /** Fails the node if the directory is gone, and then returns why nothing must be written. */
     public Optional<StoreException> run() {
-        if (!data.isDeleted()) {
+        if (!enabled || !data.isDeleted()) {
             return Optional.empty();
         }
         String problem = "The data directory " + data.path().toAbsolutePath() + " was deleted while the node ran.";

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,9 +83,20 @@ public final class OpenedStore {
 
     /** Deletes the entries of the states, all or none, so that the node starts as with an empty disk. */
     public void clear() {
-        store.write(DurableStates.NAMES.stream()
-                .flatMap(name -> entries(name).stream().map(entry -> new EntryChange(name, entry.key(), null)))
-                .toList());
+        write(DurableStates.NAMES.stream()
+                .flatMap(name -> entries(name).stream().map(entry -> new EntryChange(name, entry.key(), null))));
+    }
+
+    /** Replaces the metadata of the states, all or none. */
+    void replaceMetadata(UnaryOperator<ReplicaEntry> change) {
+        write(DurableStates.NAMES.stream()
+                .flatMap(name -> entries(name).stream()
+                        .filter(entry -> entry.key().isEmpty())
+                        .map(entry -> new EntryChange(name, entry.key(), change.apply(entry)))));
+    }
+
+    private void write(Stream<EntryChange> changes) {
+        store.write(changes.toList());
         content.set(store.load());
         status.loaded(status.damaged().orElse(null), store.entries(), store.bytes());
     }

@@ -18,6 +18,7 @@ import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.security.AuthConfig;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -119,8 +120,19 @@ public final class OwnerCheck {
                         && tableLineages.numbers().stream().anyMatch(directoryLineages()::includes))) {
             ofDirectory = former;
         } else if (enabled && !recorded.equals(Optional.of(self))) {
+            if (isTakenOver(former)) {
+                disk.replaceMetadata(entry -> Lineages.withNewOrigin(entry, self.id()));
+            }
             self.write(storeDirectory);
         }
+    }
+
+    /** With a database, the directory keeps the lineage of its tables, and the {@link StartupCheck} guards it. */
+    private boolean isTakenOver(DataOwner former) {
+        return isAdopted(former)
+                && !(former.clusterName().equals(self.clusterName())
+                        && (former.sharesCookieWith(auth) || former.hasNoSecret()))
+                && PartConfigs.find(config.parts(), SharedStoreConfig.class).isEmpty();
     }
 
     private Lineages directoryLineages() {
@@ -198,7 +210,9 @@ public final class OwnerCheck {
             readTables(store);
             requireTables(store);
             usesTables = true;
-            recordIsDue = !self.equals(readFromTables);
+            // A node that restarts with its old settings during a rotation leaves the new cookie on record.
+            DataOwner tables = Objects.requireNonNull(readFromTables);
+            recordIsDue = !self.equals(tables) && !tables.hasRotatedFrom(auth);
         }
         if (recordIsDue && enabled) {
             store.setCookieTags(self.cookieTags());

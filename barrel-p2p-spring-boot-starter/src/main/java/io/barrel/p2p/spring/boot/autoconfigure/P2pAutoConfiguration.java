@@ -121,12 +121,19 @@ public final class P2pAutoConfiguration {
                 : config;
     }
 
-    /** A Spring test never does, because it is given a directory. */
     private static boolean losesDataByDefault(BarrelP2pConfig config, Environment environment) {
         return !dataDir(environment).isBound()
                 && config.dataDir().equals(Path.of(P2pProperties.DEFAULT_DATA_DIR))
                 && PartConfigs.find(config.parts(), SharedStoreConfig.class).isEmpty()
-                && ContainerDirectory.isOnContainerFileSystem(config.dataDir());
+                && ContainerDirectory.isOnContainerFileSystem(config.dataDir())
+                && !isStartedByTest();
+    }
+
+    /** The TestContext framework sets a directory, but a test may also start an application itself. */
+    private static boolean isStartedByTest() {
+        return StackWalker.getInstance()
+                .walk(stack -> stack.map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(name -> name.startsWith("org.junit.") || name.startsWith("org.testng.")));
     }
 
     private static BindResult<String> dataDir(Environment environment) {

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -92,9 +93,10 @@ final class MessageScripts {
     /** The first choice of a call is made on its caller's thread, so the mistake is in that of the failover. */
     static void instanceChoice(Trial trial) {
         ServiceInstance gone = new ServiceInstance("gone", trial.pair.peerName, Map.of(), Instant.EPOCH);
+        AtomicInteger choicesOfCaller = new AtomicInteger();
         InstanceChoice choice = instances -> {
             if (trial.isOnScriptThread()) {
-                return gone;
+                return choicesOfCaller.getAndIncrement() == 0 ? gone : instances.get(0);
             }
             trial.call();
             return instances.get(0);
@@ -104,8 +106,15 @@ final class MessageScripts {
         trial.pair
                 .await("the service is known")
                 .until(() -> services.whereis(trial.name).isPresent());
-        Supplier<CompletionStage<?>> call =
-                () -> services.call(trial.name, ByteBuffer.allocate(0), Map.of(), PatientNodes.TIMEOUT, choice);
+        Supplier<CompletionStage<?>> call = () -> {
+            // If the refusal arrives before the call returns, the caller's thread retries, so the call is made again.
+            CompletionStage<?> reply;
+            do {
+                choicesOfCaller.set(0);
+                reply = services.call(trial.name, ByteBuffer.allocate(0), Map.of(), PatientNodes.TIMEOUT, choice);
+            } while (choicesOfCaller.get() > 1);
+            return reply;
+        };
 
         CompletionStage<?> first = call.get();
         trial.awaitFirstCall();
