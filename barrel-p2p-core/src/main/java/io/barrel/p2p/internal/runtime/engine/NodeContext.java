@@ -44,6 +44,7 @@ import io.barrel.p2p.internal.runtime.storage.StartupCheck;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.transport.PathConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -201,6 +202,15 @@ public final class NodeContext {
                         database ->
                                 new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
                         () -> StartupCheck.skip(data.path()));
+    }
+
+    /** Runs on the disk's thread before each transaction, and returns why it must not be written. */
+    Optional<StoreException> prepareWrite() {
+        Optional<StoreException> refusal = deletion.run();
+        if (refusal.isEmpty()) {
+            owner.beforeWrite();
+        }
+        return refusal;
     }
 
     StartConditions startConditions() {

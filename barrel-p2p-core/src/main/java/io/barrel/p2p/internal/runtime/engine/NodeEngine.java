@@ -118,7 +118,7 @@ public final class NodeEngine
         NodeExecutors threads = context.threads;
         this.store = new StoreWriter(
                 context.store.store(),
-                context.deletion::run,
+                context::prepareWrite,
                 context.store.status(),
                 new StoreProblems(context.problems, context.store.status(), context.data.path()),
                 threads.store,

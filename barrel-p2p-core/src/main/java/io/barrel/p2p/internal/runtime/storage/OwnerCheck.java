@@ -17,6 +17,7 @@ import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.security.AuthConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,6 +62,7 @@ public final class OwnerCheck {
 
     private volatile Lineages tableLineages = Lineages.ofStore(Stream.empty());
     private volatile @Nullable Consumer<NodeInput> machine;
+    private volatile boolean awaitsFirstWrite;
 
     /** Confined to the {@code -database} thread. */
     private boolean usesTables;
@@ -123,7 +125,19 @@ public final class OwnerCheck {
             if (isTakenOver(former)) {
                 disk.replaceMetadata(entry -> Lineages.withNewOrigin(entry, self.id()));
             }
+            // The store's directory is made with the first entry.
+            awaitsFirstWrite = disk.isEmpty() && !Files.exists(storeDirectory);
+            if (!awaitsFirstWrite) {
+                self.write(storeDirectory);
+            }
+        }
+    }
+
+    /** Precedes each write of the store, on its thread. */
+    public void beforeWrite() {
+        if (awaitsFirstWrite) {
             self.write(storeDirectory);
+            awaitsFirstWrite = false;
         }
     }
 
