@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.runtime;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
@@ -157,7 +159,7 @@ final class NodeProblems {
         }
         StartWait wait = engine.startStatus().awaited();
         if (wait != null && !sync.hasBeenSynchronized() && wait.reason() != StartWait.Reason.SEARCHING) {
-            return shared.dataUse.get().holdsApplication()
+            return requireNonNull(shared.dataUse.get()).holdsApplication()
                     ? Stream.of(ProblemCode.NOT_SYNCHRONIZED.warning(null, wait.cause(), wait.fix()))
                     : Stream.empty();
         }
