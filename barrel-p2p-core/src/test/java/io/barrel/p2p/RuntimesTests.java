@@ -165,7 +165,8 @@ class RuntimesTests {
         assertThat(run())
                 .startsWith("NATIVE_LIBRARY_MISSING The native library of SQLite for Linux/")
                 .doesNotContain("away");
-        assertThat(names(data.resolve("store"))).allMatch(name -> name.startsWith("coordination.db"));
+        assertThat(names(data.resolve("store")))
+                .allMatch(name -> name.startsWith("coordination.db") || name.equals("owner"));
     }
 
     @Test

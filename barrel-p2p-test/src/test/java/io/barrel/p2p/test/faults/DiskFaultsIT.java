@@ -87,7 +87,7 @@ class DiskFaultsIT {
                     + summarize(nodes.get(1), begin, end) + " | "
                     + (fault.passes() ? summarize(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
 
-            killAndStart(cluster, fault.passes());
+            killAndStart(cluster, directory, fault.passes());
             StoredKeys stored = new StoredKeys();
             stored.add(nodes);
             await().atMost(LONG_AWAIT_TIMEOUT)
@@ -106,10 +106,11 @@ class DiskFaultsIT {
     }
 
     /** The first node cannot start without its disk. It is paused, so that the others have only what is on theirs. */
-    private static void killAndStart(ProcessCluster cluster, boolean all) {
+    private static void killAndStart(ProcessCluster cluster, Path directory, boolean all) throws IOException {
         if (!all) {
             awaitReplicatedToDisk(cluster.node(1), cluster.node(2));
             cluster.node(1).freeze();
+            Files.createFile(directory.resolve("n2").resolve(NodeMain.FORCE_START));
         }
         cluster.kill(all ? ALL : ALL.subList(1, ALL.size()));
         cluster.startAll();

@@ -2,6 +2,7 @@ package io.barrel.p2p.test.faults;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
@@ -21,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,9 @@ final class NodeMain {
 
     private NodeMain() {}
 
+    /** A file of this name in the data directory makes the node start without its recorded members. */
+    static final String FORCE_START = "force-start";
+
     /** Arguments: name, address or {@value #ADDRESS_OF_THE_HOST}, port, data directory, pace, contacts with commas. */
     public static void main(String[] arguments) throws IOException {
         TimingProfile pace = TimingProfile.valueOf(arguments[4]);
@@ -75,6 +80,9 @@ final class NodeMain {
                 .membership(pace.membership())
                 .link(pace.link())
                 .channelGc(pace.channelGc())
+                .with(StartConfig.builder()
+                        .forceStart(Files.exists(Path.of(arguments[3], FORCE_START)))
+                        .build())
                 .auth(AuthConfig.builder()
                         .cookie(Cookie.of("the cookie of the fault tests"))
                         .build())
