@@ -36,12 +36,13 @@ import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.DeletionCheck;
+import io.barrel.p2p.internal.runtime.storage.DirectoryOwnerCheck;
 import io.barrel.p2p.internal.runtime.storage.Durability;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
-import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
 import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import io.barrel.p2p.internal.runtime.storage.StartupCheck;
 import io.barrel.p2p.internal.runtime.storage.StoreWriter;
+import io.barrel.p2p.internal.runtime.storage.TableOwnerCheck;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.store.StoreException;
@@ -81,7 +82,8 @@ public final class NodeContext {
     final NodeKeys keys;
     final OpenedStore store;
     final DeletionCheck deletion;
-    final OwnerCheck owner;
+    final DirectoryOwnerCheck directoryOwner;
+    final TableOwnerCheck tableOwner;
     private final Optional<LastMembers> lastMembers;
 
     /** What is raised or checked here ends with this run. */
@@ -134,9 +136,10 @@ public final class NodeContext {
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
             this.deletion = new DeletionCheck(data, !config.parts().contains(LoopbackGuard.InTest.INSTANCE), failed);
-            this.owner = new OwnerCheck(config, store);
+            this.directoryOwner = new DirectoryOwnerCheck(config, store);
+            this.tableOwner = new TableOwnerCheck(config, directoryOwner);
             checkAgainstDatabase(node, random);
-            owner.checkDirectory();
+            directoryOwner.claim(tableOwner);
             MembersFile members = new MembersFile(data);
             // A node whose store was damaged is not the one that has all data.
             this.lastMembers = members.read(node)
@@ -199,8 +202,8 @@ public final class NodeContext {
     private void checkAgainstDatabase(NodeId node, SecureRandom random) {
         shared.options(SharedStoreConfig.class)
                 .ifPresentOrElse(
-                        database ->
-                                new StartupCheck(database, store, data.path(), node, random, this::sleep).run(owner),
+                        database -> new StartupCheck(database, store, data.path(), node, random, this::sleep)
+                                .run(tableOwner),
                         () -> StartupCheck.skip(data.path()));
     }
 
@@ -208,7 +211,7 @@ public final class NodeContext {
     Optional<StoreException> prepareWrite() {
         Optional<StoreException> refusal = deletion.run();
         if (refusal.isEmpty()) {
-            owner.beforeWrite();
+            directoryOwner.beforeWrite();
         }
         return refusal;
     }
@@ -232,7 +235,7 @@ public final class NodeContext {
         return shared.options(SharedStoreConfig.class)
                 .<Durability>map(database -> new SharedStoreDriver(
                         database,
-                        owner,
+                        tableOwner,
                         problems,
                         data.path(),
                         disk,

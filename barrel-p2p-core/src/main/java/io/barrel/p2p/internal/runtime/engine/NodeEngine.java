@@ -68,6 +68,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -196,8 +197,9 @@ public final class NodeEngine
 
     /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
-        context.owner.start(
-                input -> Tasks.executeOrDrop(context.loop, () -> feed(input)), context.threads.disk, context.problems);
+        Consumer<NodeInput> inputs = input -> Tasks.executeOrDrop(context.loop, () -> feed(input));
+        context.directoryOwner.start(inputs, context.threads.disk, context.problems);
+        context.tableOwner.start(inputs, context.problems);
         store.restore(context.store.takeContent());
         store.watchDisk(context.problems);
         context.problems.check(() -> context.deletion.run().stream().map(StoreProblems::failing));
@@ -247,7 +249,7 @@ public final class NodeEngine
 
     /** Whether the node must not use its stored data, which belongs to another cookie. Known from the start. */
     public boolean hasForeignData() {
-        return context.owner.hasForeignData();
+        return context.directoryOwner.hasForeignData() || context.tableOwner.hasForeignData();
     }
 
     /** Whether other nodes keep this one out of their cluster, even if it has been synchronized without them. */

@@ -40,7 +40,7 @@ final class SharedStoreCalls {
 
     private final SharedStore store;
     private final SharedStoreView view;
-    private final OwnerCheck owner;
+    private final TableOwnerCheck owner;
     private final ExecutorService thread;
     private final Loop loop;
     private final LoopCallQueue requests;
@@ -77,7 +77,7 @@ final class SharedStoreCalls {
      */
     SharedStoreCalls(
             SharedStoreConfig config,
-            OwnerCheck owner,
+            TableOwnerCheck owner,
             ExecutorService thread,
             Loop loop,
             LoopCallQueue requests,
@@ -141,7 +141,7 @@ final class SharedStoreCalls {
     private <T> Runnable attempt(Function<SharedStore, T> call, Callback<T> callback) {
         try {
             T result = callAndRetry(tables -> {
-                owner.requireTables(tables);
+                owner.require(tables);
                 return call.apply(tables);
             });
             if (failed) {

@@ -59,7 +59,7 @@ public final class SharedStoreDriver implements Durability {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
     private final SharedStoreView view;
-    private final OwnerCheck owner;
+    private final TableOwnerCheck owner;
     private final Loop loop;
     private final LoopCallQueue requests;
     private final Supplier<SharedStore.SkewLimit> clock;
@@ -102,7 +102,7 @@ public final class SharedStoreDriver implements Durability {
      */
     public SharedStoreDriver(
             SharedStoreConfig config,
-            OwnerCheck owner,
+            TableOwnerCheck owner,
             Problems nodeProblems,
             Path directory,
             StoreWriter disk,
@@ -138,7 +138,7 @@ public final class SharedStoreDriver implements Durability {
                 config,
                 directory,
                 () -> {
-                    owner.onTablesRestored();
+                    owner.onRestored();
                     requests.post(this::onCommitsLost);
                 },
                 foreign -> requests.post(() -> writer.setForeign(foreign)));
@@ -172,7 +172,7 @@ public final class SharedStoreDriver implements Durability {
             restores.start();
             call(stateName, store -> {
                 restores.checkNow(store);
-                owner.claimTables(store);
+                owner.claim(store);
                 return new SharedStoreInput.HeadRead(store.head(stateName));
             });
         } else if (output instanceof SharedStoreOutput.ReadDigests) {

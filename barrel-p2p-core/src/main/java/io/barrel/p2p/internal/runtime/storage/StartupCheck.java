@@ -90,11 +90,11 @@ public final class StartupCheck {
      * @param owner reads the owner of the tables over the same connection
      * @throws NodeStartException if an operator must decide, or the database is needed and not available
      */
-    public void run(OwnerCheck owner) {
+    public void run(TableOwnerCheck owner) {
         DatabaseStateFile checked = state;
         try {
             checked = check();
-            owner.readTables(table.store());
+            owner.read(table.store());
         } catch (NodeStartException | StoreException e) {
             throw e;
         } catch (RuntimeException e) {

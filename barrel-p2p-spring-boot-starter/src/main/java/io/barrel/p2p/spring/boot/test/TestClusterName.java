@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.test;
 
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.internal.runtime.storage.OwnerCheck;
+import io.barrel.p2p.internal.runtime.storage.NoOwnerCheck;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class TestClusterName implements DisposableBean {
         return config.toBuilder()
                 .clusterName(cluster)
                 .contactNodes(List.of())
-                .with(OwnerCheck.InTest.INSTANCE)
+                .with(NoOwnerCheck.INSTANCE)
                 .build();
     }
 
