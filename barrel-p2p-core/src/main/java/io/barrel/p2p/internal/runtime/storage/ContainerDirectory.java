@@ -32,8 +32,9 @@ public record ContainerDirectory(Path path) implements PartConfig {
     /** The PID namespace of a host, whose number is a constant of Linux ({@code PROC_PID_INIT_INO}). */
     private static final String HOST_PID_NAMESPACE = "pid:[4026531836]";
 
-    private static final String REMEDY = "Mount a volume and set barrel.p2p.data-dir to a directory on it, or keep the"
-            + " data in your database with barrel.p2p.jdbc.enabled=true. To accept the loss, set barrel.p2p.data-dir=data.";
+    private static final String ACTION = "Mount a volume and set barrel.p2p.data-dir to a directory on it, or keep the"
+            + " data in your database with barrel.p2p.jdbc.enabled=true. To accept the loss, set"
+            + " barrel.p2p.data-dir=data.";
 
     /** Whether a data directory below the working directory is certainly on a container's own file system. */
     public static boolean isOnContainerFileSystem(Path directory) {
@@ -74,12 +75,12 @@ public record ContainerDirectory(Path path) implements PartConfig {
 
     /** Refuses the start of an application that is known to use maps or reminders. */
     public NodeStartException startFailure() {
-        return new NodeStartException(NodeStartException.Kind.UNSAFE_CONFIGURATION, problem(), REMEDY, null);
+        return new NodeStartException(NodeStartException.Kind.UNSAFE_CONFIGURATION, problem(), ACTION, null);
     }
 
     /** Refuses a write of an application whose start did not show that it uses them. */
     public StoreException writeFailure() {
-        return new StoreException(StoreException.Reason.FAILED, problem() + " " + REMEDY, null);
+        return new StoreException(StoreException.Reason.FAILED, problem() + " " + ACTION, null);
     }
 
     private String problem() {
