@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.error.NodeStartException;
@@ -23,10 +25,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -74,6 +79,27 @@ class ContainerDirectoryTests {
 
         @ReminderListener("trials")
         void ends() {}
+    }
+
+    /** A test that starts an application itself. Only its {@code main} runs it. */
+    @EnabledIfSystemProperty(named = "in.overlay", matches = "true")
+    static class StartedByTest {
+
+        public static void main(String[] args) {
+            SummaryGeneratingListener results = new SummaryGeneratingListener();
+            LauncherFactory.create()
+                    .execute(
+                            request()
+                                    .selectors(selectClass(StartedByTest.class))
+                                    .build(),
+                            results);
+            assertThat(results.getSummary().getTestsSucceededCount()).isOne();
+        }
+
+        @Test
+        void starts() {
+            WithListener.main(new String[0]);
+        }
     }
 
     record WithJobAndProviders(BarrelP2p node, ObjectProvider<P2pMaps> maps) {
@@ -130,7 +156,6 @@ class ContainerDirectoryTests {
         }
     }
 
-    /** The process has namespaces of its own for mounts and process ids, and works in an overlay. */
     @ParameterizedTest
     @CsvSource({
         "true, -Dnothing, 1",
@@ -140,21 +165,33 @@ class ContainerDirectoryTests {
         "cd ../volume, -Dnothing, 0"
     })
     void onlyTheDefaultOnAnOverlayIsRefused(String preparation, String option, int exitCode) {
-        String overlay = "set -e; mount -t tmpfs none \"$0\"; cd \"$0\"; mkdir image upper work root volume;"
-                + " mount -t overlay overlay -o lowerdir=image,upperdir=upper,workdir=work root; cd root; ";
-        Command.assumeInstalled("unshare");
-        assumeTrue(inNamespaces(overlay).run().code() == 0, "mounting an overlay needs root");
-
-        Command.Result result = inNamespaces(overlay + preparation + "; exec \"$@\"")
-                .args(Command.JAVA, "-cp", System.getProperty("java.class.path"), option)
-                .args(Command.LIGHT_JVM)
-                .args(WithListener.class.getName())
-                .run();
+        Command.Result result = runInOverlay(preparation, option, WithListener.class);
 
         assertThat(result.code()).as(result.output()).isEqualTo(exitCode);
         if (exitCode != 0) {
             assertThat(result.output()).contains("APPLICATION FAILED TO START").contains(CHOICES);
         }
+    }
+
+    @Test
+    void applicationThatATestStartsItselfIsNotRefused() {
+        Command.Result result = runInOverlay("true", "-Din.overlay=true", StartedByTest.class);
+
+        assertThat(result.code()).as(result.output()).isZero();
+    }
+
+    /** The process has namespaces of its own for mounts and process ids, and works in an overlay. */
+    private Command.Result runInOverlay(String preparation, String option, Class<?> main) {
+        String overlay = "set -e; mount -t tmpfs none \"$0\"; cd \"$0\"; mkdir image upper work root volume;"
+                + " mount -t overlay overlay -o lowerdir=image,upperdir=upper,workdir=work root; cd root; ";
+        Command.assumeInstalled("unshare");
+        assumeTrue(inNamespaces(overlay).run().code() == 0, "mounting an overlay needs root");
+
+        return inNamespaces(overlay + preparation + "; exec \"$@\"")
+                .args(Command.JAVA, "-cp", System.getProperty("java.class.path"), option)
+                .args(Command.LIGHT_JVM)
+                .args(main.getName())
+                .run();
     }
 
     private Command inNamespaces(String script) {
