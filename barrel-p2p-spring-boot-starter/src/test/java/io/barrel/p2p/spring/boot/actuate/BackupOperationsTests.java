@@ -174,11 +174,12 @@ class BackupOperationsTests {
     void exportThatIsCutShortIsNoSuccess() throws IOException, InterruptedException {
         try (NodeApplication node = NodeApplication.start(directory, UNRESTRICTED)) {
             awaitSynchronized(node);
-            map(node).put("k", "v").toCompletableFuture().join();
+            map(node).put("first", "v").toCompletableFuture().join();
+            map(node).put("second", "v").toCompletableFuture().join();
             String export = post(node, "export", JSON, "{}").body();
+            String half = export.lines().limit(export.lines().count() / 2).collect(Collectors.joining("\n", "", "\n"));
 
-            assertRefused(
-                    post(node, "import", LINES, export.substring(0, export.lastIndexOf('{'))), 409, "unreadable_file");
+            assertRefused(post(node, "import", LINES, half), 409, "unreadable_file");
             assertThat(json(post(node, "import", LINES, export)).propertyNames())
                     .doesNotContain("error", "reason");
         }
