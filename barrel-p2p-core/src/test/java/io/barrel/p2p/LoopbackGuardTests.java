@@ -11,7 +11,7 @@ import io.barrel.p2p.discovery.DnsDiscovery;
 import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.error.NodeStartException;
-import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
+import io.barrel.p2p.internal.runtime.engine.SpringTestNode;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.TrustMode;
 import io.barrel.testsupport.HostFeature;
@@ -116,7 +116,7 @@ class LoopbackGuardTests extends LocalNodesTest {
                 builder -> builder.bindAddress("0.0.0.0")
                         .advertiseHost(ELSEWHERE)
                         .discovery(List.of(TABLE))
-                        .with(LoopbackGuard.InTest.INSTANCE));
+                        .with(SpringTestNode.INSTANCE));
 
         assertThat(node.contact()).contains("127.0.0.1:");
     }

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
+import io.barrel.p2p.internal.runtime.engine.SpringTestNode;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapFullException;
 import io.barrel.p2p.map.MapListener;
@@ -253,7 +253,7 @@ class ReplicatedMapTests extends LocalNodesTest {
 
         started.complete(flags(start(
                 "n1",
-                builder -> builder.with(LoopbackGuard.InTest.INSTANCE)
+                builder -> builder.with(SpringTestNode.INSTANCE)
                         .discovery(List.of(backend))
                         .admission(List.of(policy)))));
 

@@ -12,7 +12,7 @@ import io.barrel.p2p.LocalNodesTest;
 import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.DiscoveryBackend;
-import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
+import io.barrel.p2p.internal.runtime.engine.SpringTestNode;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
@@ -141,7 +141,7 @@ class NodeFailureTests extends LocalNodesTest {
     @Test
     void linkageErrorsOfTheApplicationLeaveTheNodeRunning() {
         AtomicInteger lookUps = new AtomicInteger();
-        start(builder -> builder.with(LoopbackGuard.InTest.INSTANCE).discovery(List.of(new DiscoveryBackend() {
+        start(builder -> builder.with(SpringTestNode.INSTANCE).discovery(List.of(new DiscoveryBackend() {
             @Override
             public String name() {
                 return "broken";

@@ -11,7 +11,6 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.discovery.ThisHost;
-import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.TrustMode;
 import io.barrel.p2p.wire.Peer;
@@ -39,11 +38,6 @@ public final class LoopbackGuard {
     private final List<DiscoveryBackend> backends;
     private final boolean confined;
 
-    /** Marks the configuration of an application's test. Its node stays on loopback whatever the settings say. */
-    public enum InTest implements PartConfig {
-        INSTANCE
-    }
-
     /**
      * Creates the guard of one start.
      *
@@ -69,7 +63,7 @@ public final class LoopbackGuard {
 
     /** Whether a setting that reaches beyond this host must fail the start. */
     public static boolean refusesOtherHosts(BarrelP2pConfig config) {
-        return isOpen(config.auth()) && !config.parts().contains(InTest.INSTANCE);
+        return isOpen(config.auth()) && !config.parts().contains(SpringTestNode.INSTANCE);
     }
 
     /** The failure of a start with a setting that reaches beyond this host, as a clause describes it. */

@@ -135,7 +135,7 @@ public final class NodeContext {
             problems.setNode(node.value());
             this.store = new OpenedStore(entries, shared.storeStatus);
             store.reportTo(problems);
-            this.deletion = new DeletionCheck(data, !config.parts().contains(LoopbackGuard.InTest.INSTANCE), failed);
+            this.deletion = new DeletionCheck(data, !config.parts().contains(SpringTestNode.INSTANCE), failed);
             this.directoryOwner = new DirectoryOwnerCheck(config, store);
             this.tableOwner = new TableOwnerCheck(config, directoryOwner);
             checkAgainstDatabase(node, random);
@@ -218,7 +218,7 @@ public final class NodeContext {
 
     StartConditions startConditions() {
         Exemption exemption;
-        if (LoopbackGuard.isOpen(config.auth()) || config.parts().contains(LoopbackGuard.InTest.INSTANCE)) {
+        if (LoopbackGuard.isOpen(config.auth()) || config.parts().contains(SpringTestNode.INSTANCE)) {
             exemption = Exemption.FROM_RULE;
         } else if (shared.options(SharedStoreConfig.class).isPresent() || discovery.hasDirectoryOutside(data.path())) {
             exemption = Exemption.FROM_WAITING;

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.test;
 
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.internal.runtime.engine.LoopbackGuard;
+import io.barrel.p2p.internal.runtime.engine.SpringTestNode;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.Map;
@@ -136,7 +136,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
             @Override
             public Object postProcessAfterInitialization(Object bean, String beanName) {
                 return bean instanceof BarrelP2pConfig config
-                        ? config.toBuilder().with(LoopbackGuard.InTest.INSTANCE).build()
+                        ? config.toBuilder().with(SpringTestNode.INSTANCE).build()
                         : bean;
             }
         });
