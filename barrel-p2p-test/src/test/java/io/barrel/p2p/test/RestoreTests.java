@@ -322,6 +322,19 @@ class RestoreTests {
     }
 
     @Test
+    void backupOfALoneNodeAfterALongDowntimeCountsAsRecent() throws IOException {
+        BarrelP2p lone = start("lone");
+        fill(lone, lone);
+        lone.stop();
+        BarrelP2p target = start("target");
+        removeAndForget(target);
+        Files.copy(start("lone").backups().backup().path(), base.resolve("target/store/copy.db"));
+
+        assertThat(target.backups().importFile("copy.db", KEEP_VERSIONS).imported())
+                .isEqualTo(4);
+    }
+
+    @Test
     void oldBackupRestoresAClusterThatHasLostEverything() throws IOException {
         BarrelP2p lost = start("lost");
         BackupFile backup = fill(lost, lost);

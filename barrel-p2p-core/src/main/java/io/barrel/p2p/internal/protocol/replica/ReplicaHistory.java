@@ -23,6 +23,9 @@ final class ReplicaHistory {
     /** Release 2 keeps a record of 16 + 24 n bytes under the same key, and ignores one of this length. */
     private static final int BYTES = 6 * Long.BYTES;
 
+    /** The value of the record of a copy that {@link #hadAllMembers}. Only the date of a backup depends on it. */
+    private static final ByteString HAD_ALL_MEMBERS = ByteString.copyFrom(new byte[] {1});
+
     private final LongSupplier wallMillis;
     private final Consumer<ReplicaOutput> outputs;
     private long lineage;
@@ -121,9 +124,12 @@ final class ReplicaHistory {
         return new ReplicaEntry(KEY, ByteString.copyFrom(numbers), record.value());
     }
 
-    /** Until when the copy that has written the restored record followed its cluster. */
-    long upToDateUntil() {
-        return outdatedSince() == 0 ? ranUntil : outdatedSince();
+    /** Until when the copy that has written a record followed its cluster. */
+    static long upToDateUntil(ReplicaEntry record) {
+        ReplicaHistory copy = new ReplicaHistory(() -> 0, output -> {});
+        copy.restore(record);
+        copy.hadAllMembers = HAD_ALL_MEMBERS.equals(record.value());
+        return copy.outdatedSince() == 0 ? copy.ranUntil : copy.outdatedSince();
     }
 
     /** The disk has an entry of that time, so this node ran until then. */
@@ -236,8 +242,12 @@ final class ReplicaHistory {
 
     /** This copy has what all recorded members have, so nobody else has run during its downtime. */
     void onAllMembersCopied() {
-        compared &= outdatedSince() == 0;
+        boolean wasOutdated = outdatedSince() != 0;
         hadAllMembers = true;
+        if (wasOutdated) {
+            compared = false;
+            save();
+        }
     }
 
     /** As {@link ReplicaSummary#outdatedSince}. */
@@ -394,8 +404,9 @@ final class ReplicaHistory {
                     .putLong(ranUntil)
                     .putLong(wasLong ? downSince : -downSince)
                     .putLong(confirmedAt);
+            ByteString value = wasLong && downSince != 0 && hadAllMembers ? HAD_ALL_MEMBERS : null;
             outputs.accept(
-                    new ReplicaOutput.Keep(KEY, new ReplicaEntry(KEY, ByteString.copyFrom(numbers.flip()), null)));
+                    new ReplicaOutput.Keep(KEY, new ReplicaEntry(KEY, ByteString.copyFrom(numbers.flip()), value)));
         }
     }
 

@@ -23,9 +23,7 @@ public final class SnapshotCommand implements StateCommand {
      * @param history the entry of that state which has no key
      */
     public static long timeOf(ReplicaEntry history) {
-        ReplicaHistory restored = new ReplicaHistory(() -> 0, output -> {});
-        restored.restore(history);
-        return restored.upToDateUntil();
+        return ReplicaHistory.upToDateUntil(history);
     }
 
     @Override

@@ -426,8 +426,11 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 && neighbours.areSyncedSince(contactsTriedAt);
         if ((state == CopyStatus.STALLED || (settled && history.isStarted())) && !left && areNeighboursExhausted()) {
             onNeighboursExhausted();
-        } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
-            // The neighbours have just started, and copy from this node.
+        } else if (state == CopyStatus.BEHIND
+                && !neighbours.isEmpty()
+                && neighbours.isNoneSynchronized()
+                && (table.hasHadData() || neighbours.maxEntries() == 0)) {
+            // The neighbours have just started, and copy from this node. One that has resumed may have the only copy.
             transition(Event.NOBODY_AHEAD);
         }
         arm();

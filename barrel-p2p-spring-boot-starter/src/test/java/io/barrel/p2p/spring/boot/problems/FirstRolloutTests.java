@@ -152,11 +152,8 @@ class FirstRolloutTests {
         first.host.pause();
         assertStays(false, next, LONG);
 
-        // Its start has ended by the bootstrap timeout, so readiness and the data may now come in either order.
         first.host.resume();
-        awaitReady(next);
-        cluster.advance(LONG);
-        assertThat(next.map("orders").get("1")).contains("paid");
+        assertHasDataWhenReady(next);
     }
 
     private Instance pod(String name) {

@@ -49,6 +49,7 @@ public final class ReadinessGate implements DisposableBean {
     private final Readiness application;
     private final ConfigurableApplicationContext ownerContext;
     private final @Nullable SharedStoreConfig database;
+    private final ExpectedJoin expectedJoin;
     private final AtomicBoolean watching = new AtomicBoolean();
     private final JoinableThreads watcher = JoinableThreads.daemons("barrel-p2p-readiness");
     private volatile boolean usesState;
@@ -65,6 +66,7 @@ public final class ReadinessGate implements DisposableBean {
         this.application = application;
         this.ownerContext = ownerContext;
         this.database = database;
+        this.expectedJoin = new ExpectedJoin(node);
         readiness.requireSynchronization(() -> usesState(ownerContext));
         if (!application.isAccepting() && node.schedules() instanceof SchedulesClient jobs) {
             jobs.onApplicationStarting();
@@ -104,13 +106,14 @@ public final class ReadinessGate implements DisposableBean {
     void beforeReady(ConfigurableApplicationContext context) {
         synchronize(context);
         if (context.equals(ownerContext)
-                && (awaitSearch().isBlocked() || awaitNames().isPresent())) {
+                && (lacksData() || awaitSearch().isBlocked() || awaitNames().isPresent())) {
             application.hold();
         }
     }
 
     /** Lets jobs run, which a runner may have paused. If the readiness is held, polls for when to release it. */
     void afterReady() {
+        expectedJoin.onStarted();
         if (node.schedules() instanceof SchedulesClient jobs) {
             jobs.onApplicationStarted();
         }
@@ -136,6 +139,13 @@ public final class ReadinessGate implements DisposableBean {
         new ReplicatedStateDetector(context).users().forEach(ReplicatedStateUser::catchUp);
     }
 
+    /** Whether the start has gone on without the cluster's data, for the sake of an {@link ExpectedJoin}. */
+    private boolean lacksData() {
+        return usesState
+                && node.node().isPresent()
+                && !node.synchronization().status().hasBeenSynchronized();
+    }
+
     private void awaitSynchronization(ConfigurableApplicationContext context) {
         Duration nextError = Duration.ZERO;
         for (Duration waited = STEP; ; waited = waited.plus(STEP)) {
@@ -144,7 +154,7 @@ public final class ReadinessGate implements DisposableBean {
                     .orElseThrow(() -> new IllegalStateException(
                             "The node stopped before it had the cluster's maps, reminders and jobs"));
             SyncStatus sync = node.synchronization().status();
-            if (sync.hasBeenSynchronized()) {
+            if (sync.hasBeenSynchronized() || expectedJoin.isPending()) {
                 return;
             }
             Optional<String> obstacle = sync.problem().or(() -> obstacle(info));
@@ -197,7 +207,8 @@ public final class ReadinessGate implements DisposableBean {
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
             JoinStatus status = node.joinStatus();
-            boolean isPending = status.isPending() || node.nameCheck().isPending();
+            boolean isPending =
+                    lacksData() || status.isPending() || node.nameCheck().isPending();
             Optional<String> conflict = node.nameCheck().obstacle();
             if (!isPending && !status.isBlocked() && conflict.isEmpty()) {
                 joinLog.atInfo().log(
