@@ -4,10 +4,11 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.base.InternalApi;
 
 /**
- * This node has cleared its caches, because it may have missed evictions of other nodes. Events may be dropped.
+ * This node has cleared its caches, because it may have missed evictions of other nodes. While it stays cut off, it
+ * clears them every two seconds without a further event. Events may be dropped.
  *
- * @param cause {@code apart} if this node and another were separated by a network partition for more than two and a
- *     half minutes, {@code paused} if this one was paused for that time
+ * @param cause {@code apart} if this node is or was cut off from another, {@code paused} if it was paused, and {@code
+ *     crashed} if a member of its scope has died or restarted without leaving
  */
 public record CachesEmptied(String cause) implements NodeEvent {
 
@@ -26,6 +27,14 @@ public record CachesEmptied(String cause) implements NodeEvent {
      */
     @InternalApi
     public static final String PAUSED = "paused";
+
+    /**
+     * A member has died or restarted without leaving.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final String CRASHED = "crashed";
 
     @Override
     public String word() {

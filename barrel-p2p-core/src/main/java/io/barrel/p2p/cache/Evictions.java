@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
  * Thread-safe.
  *
  * <p>Connected nodes get an eviction in the time a broadcast takes, or with the next anti-entropy round if they missed
- * it. A node that may have missed one, because it or another was partitioned or paused for more than two and a half
- * minutes, clears all its caches.
+ * it. A node that may have missed one clears all its caches: after a pause, after the crash of a member, and every two
+ * seconds while it is cut off. It cannot know of every lost eviction, so let the values of a cache expire too.
  */
 public interface Evictions {
 

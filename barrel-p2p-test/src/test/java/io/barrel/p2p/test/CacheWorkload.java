@@ -46,9 +46,19 @@ final class CacheWorkload implements SimProtocols.Listener {
         return cache(node).computeIfAbsent(hash, missing -> database.getOrDefault(hash, 0));
     }
 
+    /** Changes a row without an eviction. */
+    void update(String key) {
+        database.merge(KeyHash.of(key), 1, Integer::sum);
+    }
+
+    /** Whether a read returns the current row. */
+    boolean readsCurrent(int node, String key) {
+        return read(node, key) == database.getOrDefault(KeyHash.of(key), 0);
+    }
+
     void write(int node, String key) {
+        update(key);
         KeyHash hash = KeyHash.of(key);
-        database.merge(hash, 1, Integer::sum);
         cache(node).remove(hash);
         submit(node, new EvictionCommand.Evict(List.of(new Eviction(CACHE, hash)), false));
     }

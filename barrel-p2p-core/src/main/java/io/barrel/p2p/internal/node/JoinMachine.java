@@ -66,6 +66,11 @@ final class JoinMachine {
         return registry.defersWork();
     }
 
+    /** As {@link NodeInput.RegistryRead#listsUnreachable}. */
+    boolean knowsUnreachableNode() {
+        return registry.listsUnreachable();
+    }
+
     boolean servesFromTables() {
         return status == JoinStatus.UNVERIFIED;
     }

@@ -70,6 +70,7 @@ final class MembershipLifecycle {
             roster.enqueue(RosterReplica::start);
             states.start.onStarted();
             states.recorder.onJoining();
+            states.reachability.onJoining();
             states.sync(new SyncInput.Started(), context.now);
         }
         overlay.handle(input);
@@ -92,6 +93,7 @@ final class MembershipLifecycle {
     private void stopStates() {
         joined = false;
         states.recorder.onLeaving();
+        states.reachability.onLeaving();
         handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
         states.sync(new SyncInput.Left(), context.now);
         gossip.tree().onLeaving(context.now);

@@ -118,12 +118,17 @@ public sealed interface NodeInput extends ProtocolInput {
      * @param expectsRenewals whether expired rows may be those of running nodes, which renew them after an outage
      * @param defersWork whether this node must hold back work that the database does not guard, because an older node
      *     that is no member may be doing it
+     * @param listsUnreachable whether a node runs with the same tables, and this one cannot reach it
      */
-    record RegistryRead(RegistryState state, boolean expectsRenewals, boolean defersWork) implements NodeInput {
+    record RegistryRead(RegistryState state, boolean expectsRenewals, boolean defersWork, boolean listsUnreachable)
+            implements NodeInput {
 
         /** The input of a node without a registry. */
-        public static final RegistryRead NOTHING = new RegistryRead(RegistryState.NO_REGISTRY, false, false);
+        public static final RegistryRead NOTHING = new RegistryRead(RegistryState.NO_REGISTRY, false, false, false);
     }
+
+    /** The port of the neighbour that this isolated node has lost last is closed now. */
+    record LastNeighbourEnded() implements NodeInput {}
 
     /**
      * DNS has answered which pods are ready.

@@ -39,6 +39,8 @@ import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.protocol.swim.RosterTimer;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.eviction.EvictionNotice;
+import io.barrel.p2p.internal.state.eviction.EvictionReplica;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -320,6 +322,9 @@ public final class NodeMachine {
             states.start.onDialRefused(refused.caller());
         } else if (input instanceof NodeInput.Departing) {
             states.recorder.onDeparting();
+            states.reachability.onDeparting();
+        } else if (input instanceof NodeInput.LastNeighbourEnded) {
+            states.reachability.onLastNeighbourEnded();
         } else if (input instanceof NodeInput.StepAside aside) {
             states.enqueue(ClaimReplica.NAME, new StateInput.Leaving(), context.now);
             roster.enqueue(replica -> replica.onHigherIncarnation(aside.incarnation() - 1));
@@ -369,6 +374,7 @@ public final class NodeMachine {
         } else if (timer instanceof NodeTimer.Heartbeat) {
             recovery.scheduleHeartbeat();
             states.reviewJoin();
+            states.enqueue(EvictionReplica.NAME, new StateInput.Notified(new EvictionNotice.Heartbeat()), context.now);
             states.foreignData.onHeartbeat(membership().activeCount() > 0);
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(context.now);
@@ -451,6 +457,7 @@ public final class NodeMachine {
             recovery.onLinkChanged(up.node());
         } else if (event instanceof PeerDown down) {
             links.onNeighbourDown(down);
+            states.reachability.onNeighbourDown(down);
             recovery.onLinkChanged(down.node());
         }
     }

@@ -15,6 +15,7 @@ import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.roster.RosterConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,8 @@ public record NodeSettings(
 
     /** What the node publishes about itself in the roster. */
     public RosterSelf rosterSelf() {
-        return new RosterSelf(self.node(), incarnation, self.address(), metadata, version);
+        int scopeHash =
+                options(Scope.class, Scope.NONE).name().map(String::hashCode).orElse(0);
+        return new RosterSelf(self.node(), incarnation, self.address(), metadata, version, scopeHash);
     }
 }

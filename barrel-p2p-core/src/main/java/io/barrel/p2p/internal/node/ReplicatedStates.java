@@ -82,6 +82,7 @@ final class ReplicatedStates {
 
     final StartMachine start;
     final MemberRecorder recorder;
+    final Reachability reachability;
 
     /** Writes that wait until the time or the owner of the data is known. The limit on pending commands bounds them. */
     private final List<StateCommand> deferred = new ArrayList<>();
@@ -125,6 +126,7 @@ final class ReplicatedStates {
         this.members = roster.view()::countPresent;
         this.start = new StartMachine(context, roster.view(), durable, clock::millis);
         this.recorder = new MemberRecorder(context, start, roster.view(), clock::millis);
+        this.reachability = new Reachability(context, roster, hasNeighbours);
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), outputsOf(RevocationReplica.NAME)));
@@ -196,7 +198,8 @@ final class ReplicatedStates {
                     claims.view(),
                     foreignData.guard(outputsOf(ScheduleReplica.NAME))));
             add(new MapsReplica(settings.replica(), ofData, sync, foreignData.guard(outputsOf(MapsReplica.NAME))));
-            add(new EvictionReplica(settings.replica(), scope, statePorts, outputsOf(EvictionReplica.NAME)));
+            add(new EvictionReplica(
+                    settings.replica(), scope, statePorts, reachability.ports(), outputsOf(EvictionReplica.NAME)));
         }
         for (NodeSettings.StateFactory extra : settings.extraStates()) {
             add(extra.create(settings, time.hybridClock(), ports.random(), this::outputsOf));
@@ -265,6 +268,7 @@ final class ReplicatedStates {
 
     /** Tracks who may miss removals, and whose clock counts. The member is null if the roster has dropped it. */
     void onRosterChanged(NodeId node, @Nullable Member member, long wallMillis) {
+        reachability.onMemberChanged(node);
         if (member != null && !member.status().isPresent()) {
             clock.onGone(node);
         }

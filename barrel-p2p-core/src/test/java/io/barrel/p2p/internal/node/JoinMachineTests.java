@@ -124,7 +124,7 @@ class JoinMachineTests {
 
     @Test
     void searchProvesNothingWhileRowsMayBeMissing() {
-        machine.onRegistryRead(new NodeInput.RegistryRead(RegistryState.NONE, true, false), now);
+        machine.onRegistryRead(new NodeInput.RegistryRead(RegistryState.NONE, true, false, false), now);
         assertThat(tried(0)).isEqualTo(UNANSWERED);
 
         read(RegistryState.NONE);
@@ -142,7 +142,7 @@ class JoinMachineTests {
     }
 
     private void read(RegistryState state) {
-        machine.onRegistryRead(new NodeInput.RegistryRead(state, false, false), now);
+        machine.onRegistryRead(new NodeInput.RegistryRead(state, false, false, false), now);
     }
 
     private JoinStatus after(int seconds) {

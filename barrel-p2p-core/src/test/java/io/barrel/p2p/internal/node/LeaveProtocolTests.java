@@ -44,7 +44,7 @@ class LeaveProtocolTests {
     private void start(int neighbours, String... members) {
         List<RosterSelf> selves = Stream.of(members)
                 .map(name -> new RosterSelf(
-                        peer(name).node(), INCARNATION, peer(name).address(), Map.of(), null))
+                        peer(name).node(), INCARNATION, peer(name).address(), Map.of(), null, 0))
                 .toList();
         machine.roster().install(RosterReplica.entries(selves, WALL));
         handle(new NodeInput.OfMembership(new MembershipInput.Start()));

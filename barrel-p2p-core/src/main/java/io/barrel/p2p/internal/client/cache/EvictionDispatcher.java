@@ -43,6 +43,9 @@ final class EvictionDispatcher {
     private boolean busy;
     private @Nullable Executor executor;
 
+    /** Whether all caches are to be cleared, or are being cleared. Written with the lock, read without. */
+    private volatile boolean clearing;
+
     private final FailureReporter failures;
 
     EvictionDispatcher(FailureReporter failures) {
@@ -85,6 +88,7 @@ final class EvictionDispatcher {
         if (pending.size() > MAX_PENDING) {
             pending.clear();
             everything = true;
+            clearing = true;
         }
         scheduleDelivery();
         return added;
@@ -93,7 +97,12 @@ final class EvictionDispatcher {
     synchronized void evictEverything() {
         pending.clear();
         everything = true;
+        clearing = true;
         scheduleDelivery();
+    }
+
+    boolean isClearing() {
+        return clearing;
     }
 
     private void scheduleDelivery() {
@@ -113,6 +122,7 @@ final class EvictionDispatcher {
         while (true) {
             List<Eviction> batch;
             synchronized (this) {
+                clearing = everything;
                 if (!hasPending()) {
                     busy = false;
                     return;

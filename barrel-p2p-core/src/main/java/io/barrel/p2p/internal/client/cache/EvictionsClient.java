@@ -24,6 +24,7 @@ import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -59,6 +60,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     private final Supplier<Optional<? extends ServicePort>> running;
     private final Messaging messaging;
     private final Forwarders forwarders;
+    private final Roster roster;
     private final NotRunning notRunning;
     private final FailureReporter failures;
     private final LongSupplier wallMillis;
@@ -72,6 +74,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     private final LongAdder receivedCount = new LongAdder();
     private final LongAdder missed = new LongAdder();
     private volatile long stoppedAt;
+    private volatile long validUntil = Long.MAX_VALUE;
 
     /**
      * Creates a client without caches.
@@ -90,6 +93,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         this.running = running;
         this.messaging = messaging;
         this.forwarders = new Forwarders(roster, failures, Kind.EVICTION);
+        this.roster = roster;
         this.notRunning = notRunning;
         this.failures = failures;
         this.dispatcher = new EvictionDispatcher(failures);
@@ -232,7 +236,22 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
             onReceived(received.evictions());
         } else if (notice instanceof EvictionNotice.Missed) {
             onMissed();
+        } else if (notice instanceof EvictionNotice.Heartbeat) {
+            boolean hasPeers = roster.count(MemberStatus.ALIVE) + roster.count(MemberStatus.SUSPECT) > 1;
+            validUntil = hasPeers ? millis() + EvictionReplica.PAUSE_MILLIS : Long.MAX_VALUE;
         }
+    }
+
+    @Override
+    public long millis() {
+        return wallMillis.getAsLong();
+    }
+
+    @Override
+    public long validUntil() {
+        // In this order, because the loop begins a clear before it postpones the time.
+        long until = validUntil;
+        return dispatcher.isClearing() ? Long.MIN_VALUE : until;
     }
 
     private void onMissed() {
@@ -258,6 +277,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     @Override
     public void onStopped() {
+        validUntil = Long.MAX_VALUE;
         stoppedAt = wallMillis.getAsLong();
     }
 

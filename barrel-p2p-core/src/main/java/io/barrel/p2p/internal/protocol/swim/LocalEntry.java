@@ -35,7 +35,8 @@ final class LocalEntry {
                 null,
                 null,
                 self.version(),
-                false);
+                false,
+                self.scopeHash());
     }
 
     /** The current entry. As long as nothing has changed it stays the same, including its time. */
@@ -59,7 +60,8 @@ final class LocalEntry {
                 null,
                 null,
                 self.version(),
-                false);
+                false,
+                self.scopeHash());
         published = entry;
         return entry;
     }

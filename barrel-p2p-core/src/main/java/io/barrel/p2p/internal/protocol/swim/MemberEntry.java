@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason how the accuser noticed that
  * @param version of its software; null if it is not known
  * @param portClosed whether the accuser found its port closed; of a dead member: whether enough accusers did
+ * @param scopeHash as {@link RosterSelf#scopeHash}; 0 if it is not known
  */
 record MemberEntry(
         NodeId node,
@@ -37,7 +38,8 @@ record MemberEntry(
         @Nullable NodeId accuser,
         @Nullable SuspicionReason reason,
         @Nullable String version,
-        boolean portClosed) {
+        boolean portClosed,
+        int scopeHash) {
 
     static final long MAX_REFUTATION = (1L << 32) - 1;
 
@@ -58,12 +60,24 @@ record MemberEntry(
                 by,
                 newReason,
                 version,
-                portClosed && by != null);
+                portClosed && by != null,
+                scopeHash);
     }
 
     MemberEntry withPortClosed(boolean closed) {
         return new MemberEntry(
-                node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, closed);
+                node,
+                incarnation,
+                refutation,
+                status,
+                address,
+                metadata,
+                since,
+                accuser,
+                reason,
+                version,
+                closed,
+                scopeHash);
     }
 
     /** A copy with another time. */

@@ -57,7 +57,8 @@ public final class RosterCodec {
                         .setPort(member.address().port()))
                 .setSince(member.since())
                 .setReason(reason(member.reason()))
-                .setPortClosed(member.portClosed());
+                .setPortClosed(member.portClosed())
+                .setScopeHash(member.scopeHash());
         // Sorted, because equal members must have equal bytes.
         value.addAllMetadata(SessionCodec.toPairs(new TreeMap<>(member.metadata())));
         NodeId accuser = member.accuser();
@@ -119,7 +120,8 @@ public final class RosterCodec {
                 accuser,
                 accused ? reason(value.getReason()) : null,
                 value.getVersion().isEmpty() ? null : value.getVersion(),
-                accused && value.getPortClosed());
+                accused && value.getPortClosed(),
+                value.getScopeHash());
     }
 
     /** Since when the member has had its status. Cheaper than {@link #decode(ReplicaEntry)}. */

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param address the address at which it is dialled
  * @param metadata at most {@link io.barrel.p2p.internal.base.framing.Limits#MAX_METADATA} bytes
  * @param version of its software; null if it is not published
+ * @param scopeHash stands for the name of its scope; 0 if it has none
  */
 public record RosterSelf(
         NodeId node,
         long incarnation,
         PeerAddress address,
         Map<String, String> metadata,
-        @Nullable String version) {
+        @Nullable String version,
+        int scopeHash) {
 
     /** Copies the metadata. */
     public RosterSelf {

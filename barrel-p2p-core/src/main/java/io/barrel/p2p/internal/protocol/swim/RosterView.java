@@ -96,6 +96,12 @@ public final class RosterView implements Roster {
                 lost == null || status.isPresent() ? Long.MAX_VALUE : lost.since());
     }
 
+    /** As {@link RosterSelf#scopeHash}; 0 if it is not known. */
+    public int scopeHash(NodeId node) {
+        ReplicaEntry entry = members.get(node);
+        return entry == null ? 0 : RosterCodec.decode(entry).scopeHash();
+    }
+
     /** Since when the n-th latest member with a status has had it; 0 if there are fewer. */
     long nthLatest(MemberStatus status, int n) {
         if (count(status) < n) {

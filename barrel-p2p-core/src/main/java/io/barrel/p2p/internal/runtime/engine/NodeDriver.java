@@ -265,7 +265,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
         this.refusals = new RefusalReporter(context.shared.statistics, context.problems, view::isLinked, links::send);
         this.inbound = new InboundHandler(context, this, feed, refusals);
         this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), context.incarnation::get);
-        this.publisher = new SnapshotPublisher(context, machine, links, contacts, this::expectsDials);
+        this.publisher = new SnapshotPublisher(context, machine, links, contacts, this::expectsDials, this::feed);
     }
 
     private NodeId self() {

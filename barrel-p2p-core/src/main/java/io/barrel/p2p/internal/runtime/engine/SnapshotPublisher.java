@@ -8,6 +8,7 @@ import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.io.link.LinkTable;
+import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.node.NodeMachine;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Publishes immutable snapshots of the overlay, which any thread may read, and then the events that led to them. The
@@ -47,7 +49,8 @@ final class SnapshotPublisher {
             NodeMachine machine,
             LinkTable links,
             JoinCoordinator contacts,
-            BooleanSupplier awaitsMembers) {
+            BooleanSupplier awaitsMembers,
+            Consumer<NodeInput> inputs) {
         this.context = context;
         this.machine = machine;
         this.links = links;
@@ -60,6 +63,7 @@ final class SnapshotPublisher {
                 () -> machine.roster().view().count(MemberStatus.ALIVE));
         this.lastNeighbour = new LastNeighbourProbe(context.loop, peer -> {
             losses.onPortClosed(peer);
+            inputs.accept(new NodeInput.LastNeighbourEnded());
             publishViews();
         });
         this.lost = new LostMembers(machine.roster().view());

@@ -197,6 +197,11 @@ final class RegistryEvidence {
         return renewals > 0 && refusal == null;
     }
 
+    /** Whether the peer runs with these tables, and a dial has failed. This holds sooner than the {@link #finding}. */
+    boolean isUnreachable() {
+        return unverified || (renewals > 0 && probed && refusal != AuthFailure.COOKIE_MISMATCH && !isCopy());
+    }
+
     boolean isEmpty(long now) {
         return row == null && refusal == null && !wasUnverified(now);
     }

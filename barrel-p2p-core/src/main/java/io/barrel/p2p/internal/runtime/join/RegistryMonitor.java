@@ -185,7 +185,8 @@ public final class RegistryMonitor implements RegistryCheck {
                 .toList();
         registry.report(findings);
         boolean defersWork = unverified || predecessors().anyMatch(RegistryEvidence::isUnprobed);
-        machine.accept(new NodeInput.RegistryRead(state(), expectsRenewals(), defersWork));
+        boolean unreachable = nonMembers.values().stream().anyMatch(RegistryEvidence::isUnreachable);
+        machine.accept(new NodeInput.RegistryRead(state(), expectsRenewals(), defersWork, unreachable));
     }
 
     private RegistryState state() {

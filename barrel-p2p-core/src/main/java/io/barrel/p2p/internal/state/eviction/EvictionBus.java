@@ -23,4 +23,13 @@ public interface EvictionBus {
      * Receives the evictions of other nodes from all caches, on the thread that calls each {@link EvictionListener}.
      */
     Subscription subscribe(Consumer<Eviction> subscriber);
+
+    /** The node's time, in milliseconds since 1970. */
+    long millis();
+
+    /**
+     * The {@linkplain #millis time} from which no cached value may be served, because the node seems to be paused or its
+     * caches are about to be cleared; {@link Long#MAX_VALUE} if there is none. The node keeps postponing it.
+     */
+    long validUntil();
 }

@@ -11,4 +11,7 @@ public sealed interface EvictionNotice extends StateNotice {
 
     /** Evictions of other nodes may have been missed: all caches must be emptied. */
     record Missed() implements EvictionNotice {}
+
+    /** The loop runs, and has reported all pauses so far. */
+    record Heartbeat() implements EvictionNotice {}
 }

@@ -23,6 +23,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,9 @@ public final class EvictionReplica implements ReplicatedState {
      */
     public static final long PARTITION_MILLIS = RETENTION_MILLIS / 2;
 
+    /** A node that has paused for this long clears its caches. After a shorter pause, it still has its links. */
+    public static final long PAUSE_MILLIS = 2_000;
+
     /**
      * With this many entries, about 25 MB, nodes evict all keys of a cache in place of one, which needs one entry for
      * each cache.
@@ -63,15 +67,17 @@ public final class EvictionReplica implements ReplicatedState {
     private final Replica replica;
     private final int maxEntries;
     private final PauseDetector.Watch pauses;
-    private final HealDetector healDetector = new HealDetector(PARTITION_MILLIS);
+    private final EvictionPorts others;
+    private final MemberWatch members = new MemberWatch();
+    private final ClearSchedule clears;
     private final BroadcastCoalescer broadcasts;
     private final List<Eviction> received = new ArrayList<>();
     private long incarnation;
     private long now;
-    private long cleanSince;
+    private long startedAt = Long.MAX_VALUE;
     private long forwardedUntil = Long.MIN_VALUE;
     private long wakeAt = Long.MAX_VALUE;
-    private boolean started;
+    private boolean isRecovering;
     private boolean watching;
     private boolean syncing;
     private boolean left;
@@ -81,8 +87,9 @@ public final class EvictionReplica implements ReplicatedState {
             ReplicaConfig config,
             Scope scope,
             StatePorts ports,
+            EvictionPorts others,
             Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
-        this(config, scope, ports, effects, MAX_ENTRIES);
+        this(config, scope, ports, others, effects, MAX_ENTRIES);
     }
 
     /** With fewer entries, for tests. */
@@ -90,11 +97,14 @@ public final class EvictionReplica implements ReplicatedState {
             ReplicaConfig config,
             Scope scope,
             StatePorts ports,
+            EvictionPorts others,
             Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects,
             int maxEntries) {
         this.scope = scope;
         this.ports = ports;
-        this.pauses = ports.pauses().watch(PARTITION_MILLIS);
+        this.others = others;
+        this.pauses = ports.pauses().watch(PAUSE_MILLIS);
+        this.clears = new ClearSchedule(effects::emit);
         this.effects = effects;
         this.maxEntries = maxEntries;
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, effects::emit);
@@ -133,14 +143,7 @@ public final class EvictionReplica implements ReplicatedState {
         } else if (input instanceof StateInput.Execute submitted) {
             effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
         } else if (input instanceof StateInput.MemberChanged member) {
-            if (healDetector.onMemberChanged(
-                    member.node(),
-                    ports.roster().apply(member.node()),
-                    cleanSince,
-                    now,
-                    ports.wallMillis().getAsLong())) {
-                reportMissed(CachesEmptied.APART);
-            }
+            onMemberChanged(member.node());
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             incarnation = reincarnated.incarnation();
             if (reincarnated.clockSetBack()) {
@@ -156,31 +159,46 @@ public final class EvictionReplica implements ReplicatedState {
         } else {
             throw new UnhandledCaseException(input);
         }
+        long nextClear = watching ? reviewClears(input) : Long.MAX_VALUE;
         long nextFlush = broadcasts.flushThrottled(
                 now, ports.members(), ports.hasBacklog().getAsBoolean());
         if (!received.isEmpty()) {
             effects.emit(new StateOutput.Notify(new EvictionNotice.Received(List.copyOf(received))));
             received.clear();
         }
-        scheduleWakeup(nextFlush);
+        scheduleWakeup(Math.min(nextFlush, nextClear));
     }
 
     private void advanceTime(long when) {
         now = when;
-        if (!started) {
-            started = true;
-            cleanSince = now;
-        } else if (pauses.poll() != null && watching) {
-            reportMissed(CachesEmptied.PAUSED);
+        startedAt = Math.min(startedAt, now);
+        PauseDetector.Pause pause = pauses.poll();
+        if (pause != null && watching && (ports.members().getAsInt() > 1 || pause.millis() >= PARTITION_MILLIS)) {
+            isRecovering = true;
+            clears.request(CachesEmptied.PAUSED, now);
         }
     }
 
-    private void reportMissed(String cause) {
-        cleanSince = now;
-        if (watching) {
-            effects.emit(new StateOutput.Notify(new EvictionNotice.Missed()));
-            effects.emit(new StateOutput.Emit(new CachesEmptied(cause)));
+    private void onMemberChanged(NodeId node) {
+        boolean isRecent = now - Math.max(startedAt, clears.clearedAt()) < PARTITION_MILLIS;
+        long unseenBefore = isRecent ? Long.MIN_VALUE : ports.wallMillis().getAsLong() - PARTITION_MILLIS;
+        String cause = members.onChanged(node, ports.roster().apply(node), unseenBefore);
+        // A member of another scope may be the first to return from a side that has members of this one.
+        if (cause != null
+                && watching
+                && (cause.equals(CachesEmptied.APART) || !others.hasOtherScope().test(node))) {
+            clears.request(cause, now);
         }
+    }
+
+    /** Returns when the next clear is due. */
+    private long reviewClears(StateInput input) {
+        isRecovering &= ports.pauses().health().isDegraded();
+        long next = clears.advance(isRecovering || others.isCutOff().getAsBoolean(), now);
+        if (input instanceof StateInput.Notified notified && notified.notice() instanceof EvictionNotice.Heartbeat) {
+            effects.emit(new StateOutput.Notify(notified.notice()));
+        }
+        return next;
     }
 
     private CommandResult apply(StateCommand command) {

@@ -31,7 +31,7 @@ class ProberTests {
     private final ArrayList<Object> outputs = new ArrayList<>();
     private final Set<NodeId> linked = new HashSet<>();
     private final RosterReplica roster = new RosterReplica(
-            new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of(), null),
+            new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of(), null, 0),
             RosterConfig.DEFAULT,
             RosterNet.REPLICA,
             RosterNet.KEEP_ALIVE,

@@ -32,7 +32,8 @@ class RefutationTests extends RosterFixture {
                 null,
                 null,
                 null,
-                false);
+                false,
+                0);
     }
 
     @Test

@@ -64,7 +64,8 @@ class RosterCodecTests {
                         null,
                         null,
                         "0.2.0",
-                        false));
+                        false,
+                        0));
     }
 
     @ParameterizedTest
@@ -86,7 +87,7 @@ class RosterCodecTests {
 
     private static MemberEntry with(Map<String, String> metadata) {
         return new MemberEntry(
-                node("x"), 1, 0, MemberStatus.ALIVE, ALIVE.address(), metadata, EPOCH, null, null, null, false);
+                node("x"), 1, 0, MemberStatus.ALIVE, ALIVE.address(), metadata, EPOCH, null, null, null, false, 0);
     }
 
     @Test
@@ -106,7 +107,8 @@ class RosterCodecTests {
                 NodeId.of("a@" + "h".repeat(253)),
                 SuspicionReason.LINK_LOST,
                 null,
-                false);
+                false,
+                0);
         ReplicaEntry entry = RosterCodec.encode(member);
         assertThat(entry.bytes()).isBetween(7_000, RosterCodec.MAX_VALUE);
         RosterBroadcast delta = new RosterBroadcast.Delta(List.of(entry));

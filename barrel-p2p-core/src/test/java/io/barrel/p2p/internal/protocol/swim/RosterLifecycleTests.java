@@ -158,7 +158,7 @@ class RosterLifecycleTests extends RosterFixture {
     void entryThatOthersHoldIsNotBroadcastAtTheStart() {
         Node late = net.add("late");
         RosterSelf announced =
-                new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null);
+                new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null, 0);
         late.roster.install(RosterReplica.entries(List.of(announced), EPOCH + net.now));
         late.handle(RosterReplica::start);
         late.handle(roster -> roster.onNeighbourUp(NEIGHBOUR));

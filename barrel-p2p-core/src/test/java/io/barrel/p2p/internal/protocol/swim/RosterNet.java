@@ -88,7 +88,7 @@ final class RosterNet {
             this.id = node(name);
             this.incarnation = incarnation;
             this.roster = new RosterReplica(
-                    new RosterSelf(id, incarnation, address(name), Map.of("name", name), null),
+                    new RosterSelf(id, incarnation, address(name), Map.of("name", name), null, 0),
                     config,
                     REPLICA,
                     KEEP_ALIVE,
@@ -404,7 +404,8 @@ final class RosterNet {
                 null,
                 null,
                 null,
-                false);
+                false,
+                0);
     }
 
     static MemberEntry left(String name, long incarnation, int refutation, long sinceMillis) {

@@ -109,7 +109,8 @@ class RosterPolicyTests {
                 null,
                 null,
                 null,
-                false);
+                false,
+                0);
     }
 
     @Test

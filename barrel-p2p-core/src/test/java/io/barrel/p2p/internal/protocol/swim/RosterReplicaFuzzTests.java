@@ -147,7 +147,8 @@ class RosterReplicaFuzzTests {
                 accused ? random.any(NODES) : null,
                 accused ? SuspicionReason.LINK_LOST : null,
                 null,
-                false));
+                false,
+                0));
         return random.nextInt(8) == 0
                 ? new ReplicaEntry(entry.key(), entry.version(), ByteString.copyFrom(random.bytes(40)))
                 : entry;

@@ -23,7 +23,7 @@ public final class ShownMembers {
     public NodeId show(String name, MemberStatus status, @Nullable String version) {
         NodeId node = NodeId.of(name + "@test");
         PeerAddress address = new PeerAddress("127.0.0.1", 9100);
-        MemberEntry entry = new MemberEntry(node, 1, 0, status, address, Map.of(), 0, null, null, version, false);
+        MemberEntry entry = new MemberEntry(node, 1, 0, status, address, Map.of(), 0, null, null, version, false, 0);
         boolean accused = status == MemberStatus.SUSPECT || status == MemberStatus.DEAD;
         updater.update(
                 node, RosterCodec.encode(accused ? entry.with(status, 0, SELF, SuspicionReason.LINK_LOST) : entry));

@@ -44,8 +44,12 @@ class EvictionReplicaFuzzTests extends FuzzedState {
 
     private void play(FuzzedRandom random) {
         StatePorts ports = ports(random);
-        EvictionReplica replica =
-                new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
+        EvictionReplica replica = new EvictionReplica(
+                ReplicaConfig.DEFAULT,
+                Scope.NONE,
+                ports,
+                new EvictionPorts(() -> false, node -> false),
+                new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             advanceClocks(random);

@@ -65,7 +65,12 @@ class EvictionReplicaTests {
                 pauses,
                 () -> 0);
         return new EvictionReplica(
-                ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
+                ReplicaConfig.DEFAULT,
+                Scope.NONE,
+                ports,
+                new EvictionPorts(() -> false, node -> false),
+                new RecordingEffects<>(outputs::add),
+                MAX_ENTRIES);
     }
 
     private List<Object> handle(StateInput input) {
@@ -186,23 +191,36 @@ class EvictionReplicaTests {
     }
 
     @Test
-    void memberThatReturnsAfterLongMayHaveEvictedWhatNobodyRemembers() {
+    void memberThatDiesOrReturnsMayHaveEvictedUnseen() {
         handle(new StateInput.Execute(new EvictionCommand.Watch()));
-        setLiveness(true, LONG_AGO);
-        setLiveness(false, LONG_AGO);
-        live(Duration.ofMinutes(2));
         assertThat(setLiveness(true, LONG_AGO)).isEmpty();
-        setLiveness(false, LONG_AGO);
-        live(Duration.ofMinutes(3));
-        assertThat(setLiveness(true, LONG_AGO))
-                .containsExactly(
-                        new StateOutput.Notify(new EvictionNotice.Missed()),
-                        new StateOutput.Emit(new CachesEmptied("apart")));
-        setLiveness(false, LONG_AGO);
-        live(Duration.ofMinutes(3));
+        assertThat(setLiveness(false, LONG_AGO)).containsExactly(cleared("crashed"));
+        live(Duration.ofMinutes(2));
+        assertThat(setLiveness(true, LONG_AGO)).containsExactly(cleared("apart"));
+        live(Duration.ofMinutes(2));
         assertThat(setLiveness(true, wall << 16))
                 .as("a member that has restarted")
+                .containsExactly(cleared("crashed"));
+    }
+
+    @Test
+    void unknownMemberThatHasRunForLongMayHaveEvictedWhatNobodyRemembers() {
+        handle(new StateInput.Execute(new EvictionCommand.Watch()));
+        live(Duration.ofMinutes(3));
+        assertThat(setLiveness(true, wall << 16))
+                .as("a node that has just started")
                 .isEmpty();
+        roster.put(OTHER, new MemberLiveness(wall << 16, false, false, true, false, wall));
+        assertThat(handle(new StateInput.MemberChanged(OTHER)))
+                .as("it has left")
+                .isEmpty();
+        assertThat(setLiveness(true, LONG_AGO)).containsExactly(cleared("apart"));
+    }
+
+    private static Object[] cleared(String cause) {
+        return new Object[] {
+            new StateOutput.Notify(new EvictionNotice.Missed()), new StateOutput.Emit(new CachesEmptied(cause))
+        };
     }
 
     private List<Object> setLiveness(boolean present, long incarnation) {
@@ -211,8 +229,8 @@ class EvictionReplicaTests {
     }
 
     private void live(Duration time) {
-        for (long passed = 0; passed < time.toMillis(); passed += 30_000) {
-            advance(Duration.ofSeconds(30));
+        for (long passed = 0; passed < time.toMillis(); passed += 500) {
+            advance(Duration.ofMillis(500));
         }
     }
 

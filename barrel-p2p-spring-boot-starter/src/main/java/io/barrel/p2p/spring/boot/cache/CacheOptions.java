@@ -17,16 +17,16 @@ import org.springframework.core.env.Environment;
  *
  * @param enabled Whether cache evictions reach all nodes. If false, they stay on their node, and the starter does not
  *     warn of that.
- * @param wrap Whether the starter wraps your own local CacheManager beans, so that their evictions reach all nodes.
+ * @param wrap Whether the starter wraps local CacheManager beans, so that their evictions reach all nodes. If not set,
+ *     it wraps only Spring's simple cache managers and Caffeine's.
  * @param caches Settings for each cache, by its name: maximum-size, expire-after-write and expire-after-access. They
  *     override spring.cache.caffeine.spec.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".cache")
 public record CacheOptions(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("false") boolean wrap,
-        @DefaultValue Map<String, Settings> caches)
-        implements AopInfrastructureBean {
+        @Nullable Boolean wrap,
+        @DefaultValue Map<String, Settings> caches) implements AopInfrastructureBean {
 
     static final String ENABLED = P2pProperties.PREFIX + ".cache.enabled";
 
@@ -40,22 +40,25 @@ public record CacheOptions(
         return Switches.read(environment, ENABLED, true);
     }
 
-    /** As {@link #isEnabled}, for {@link #wrap}. */
-    static boolean wraps(Environment environment) {
-        return isEnabled(environment) && Switches.read(environment, P2pProperties.PREFIX + ".cache.wrap", false);
+    /** As {@link #isEnabled}, for {@link #wrap} and a manager that is or is not known to be in this JVM's heap. */
+    static boolean wraps(Environment environment, boolean isInHeap) {
+        return isEnabled(environment) && Switches.read(environment, P2pProperties.PREFIX + ".cache.wrap", isInHeap);
     }
 
     /**
      * Settings of one cache.
      *
      * @param maximumSize Maximum number of entries on each node.
-     * @param expireAfterWrite Time to live after an entry was loaded or put.
+     * @param expireAfterWrite Time to live after an entry was loaded or put. Ten minutes if nothing else sets it.
      * @param expireAfterAccess Time to live after the last access.
      */
     public record Settings(
             @Nullable Long maximumSize,
             @Nullable Duration expireAfterWrite,
             @Nullable Duration expireAfterAccess) {
+
+        /** Bounds the effect of the lost evictions that no node can know of. */
+        static final Duration DEFAULT_EXPIRY = Duration.ofMinutes(10);
 
         static final Settings NONE = new Settings(null, null, null);
 
@@ -68,7 +71,7 @@ public record CacheOptions(
             }
         }
 
-        /** A specification of Caffeine, with these settings in place of its own. */
+        /** A specification of Caffeine, with these settings in place of its own, and with an expiry. */
         String override(String specification) {
             Map<String, String> options = new LinkedHashMap<>();
             for (String option : specification.split(",", -1)) {
@@ -83,6 +86,7 @@ public record CacheOptions(
             if (expireAfterWrite != null) {
                 options.put("expireAfterWrite", "expireAfterWrite=" + expireAfterWrite);
             }
+            options.putIfAbsent("expireAfterWrite", "expireAfterWrite=" + DEFAULT_EXPIRY);
             if (expireAfterAccess != null) {
                 options.put("expireAfterAccess", "expireAfterAccess=" + expireAfterAccess);
             }

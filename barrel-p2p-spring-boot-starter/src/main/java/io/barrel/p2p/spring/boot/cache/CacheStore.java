@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -37,6 +38,11 @@ class CacheStore {
 
     /** Whether {@link Cache#get(Object)} loads a value that is missing. */
     boolean isLoading() {
+        return false;
+    }
+
+    /** Whether each value is known to expire some time after it was written, or at a time of its own. */
+    boolean expiresAfterWrite() {
         return false;
     }
 
@@ -85,6 +91,9 @@ class CacheStore {
 
     /** The cache for one caller of {@code getCache}. */
     Cache newHandle(TransactionalCache shared) {
-        return new P2pCache(shared, cache, shared.now());
+        P2pCache handle = new P2pCache(shared, cache, shared.now());
+        return cache.getClass() == ConcurrentMapCache.class
+                ? new P2pConcurrentMapCache(handle, (ConcurrentMapCache) cache)
+                : handle;
     }
 }

@@ -47,6 +47,12 @@ final class CaffeineStore extends CacheStore {
     }
 
     @Override
+    boolean expiresAfterWrite() {
+        return values.policy().expireAfterWrite().isPresent()
+                || values.policy().expireVariably().isPresent();
+    }
+
+    @Override
     @Nullable
     ValueWrapper getIfPresent(Object key) {
         return wrap(values.getIfPresent(key));

@@ -154,7 +154,7 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
         if (!enabled) {
             return "barrel.p2p.cache.enabled is false";
         }
-        return wrappable && !CacheOptions.wraps(context.getEnvironment())
+        return wrappable && !CacheOptions.wraps(context.getEnvironment(), false)
                 ? "It is not wrapped: set barrel.p2p.cache.wrap=true"
                 : "It cannot be wrapped automatically, because it is not a singleton bean, has a final class or method,"
                         + " or is created before bean post-processors: use P2pCaches.wrap(manager) in its place";

@@ -8,6 +8,7 @@ import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.spring.boot.cache.CacheOptions.Settings;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
  * @CachePut}, {@link Cache#evict} and the like also remove the value of a key from other nodes, in a transaction after
  * its commit. Values are never sent. Caches are configured as those of {@link CaffeineCacheManager}, and support
  * {@link Cache#retrieve(Object)} in any mode. Changes through {@link Cache#getNativeCache()} stay on this node.
- * Thread-safe.
+ * A cache without {@code expireAfterWrite} or a variable expiry gets ten minutes, and is cleared that often if it was
+ * built from a {@link Caffeine}. Thread-safe.
  *
  * <p>{@link Cache#put} in application code may be a load or a change. It sends a hash of the value's fields (100,000
  * objects at most), and other nodes keep their value only if its hash is equal. It always evicts there if the key's
@@ -137,14 +139,14 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
         return loader == null ? own.buildAsync() : own.buildAsync(loader);
     }
 
-    /** Null if the cache has no settings of its own. */
+    /** Null if the cache is built from the application's {@link Caffeine}, which must not be changed. */
     private @Nullable Caffeine<Object, Object> ownBuilder(String name) {
         Settings own = settings.apply(name);
-        if (own.equals(Settings.NONE)) {
-            return null;
-        }
         String common = specification;
         if (common == null) {
+            if (own.equals(Settings.NONE)) {
+                return null;
+            }
             shared.warnings().builderIsIgnored(name);
         }
         return Caffeine.from(own.override(common == null ? "" : common));
@@ -162,7 +164,10 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
 
     private Cache share(CaffeineCache local) {
         CacheStore store = CaffeineStore.of(local);
-        return store.newHandle(shared.share(store));
+        Duration expiry = store.expiresAfterWrite()
+                ? null
+                : settings.apply(local.getName()).expireAfterWrite();
+        return store.newHandle(shared.share(store, expiry));
     }
 
     @Override

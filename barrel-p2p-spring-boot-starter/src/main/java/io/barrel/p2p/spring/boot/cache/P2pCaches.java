@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.support.AbstractCacheManager;
 import org.springframework.context.ApplicationContext;
@@ -38,8 +39,9 @@ public final class P2pCaches {
     /**
      * Wraps a cache manager whose caches are on this node, such as a {@code CaffeineCacheManager}, a
      * {@code SimpleCacheManager} or one of Ehcache. Return the result from the {@code @Bean} method, and use the caches
-     * only through it: other nodes cannot evict values that bypass it. {@code barrel.p2p.cache.wrap=true} does this for
-     * all cache manager beans, and keeps their types.
+     * only through it: other nodes cannot evict values that bypass it. {@code barrel.p2p.cache.wrap} does this for
+     * cache manager beans, and keeps their types. A cache is cleared as often as its {@code expire-after-write} in
+     * {@code barrel.p2p.cache.caches} says. The default is ten minutes, unless it is a Caffeine cache whose values expire.
      *
      * @param local fully configured; it keeps its settings. Caches of providers other than Caffeine and
      *     {@code ConcurrentMapCache} are cleared when they are first used, because they may have missed evictions
@@ -50,12 +52,21 @@ public final class P2pCaches {
             // Spring does this only for a bean.
             fixed.initializeCaches();
         }
-        if (!enabled || local instanceof NodeCaches) {
+        if (!enabled || isWrapped(local)) {
             return local;
         }
-        WrappedCacheManager wrapped = new WrappedCacheManager(local, newSharedCaches(), new HibernateRegions(context));
+        WrappedCacheManager wrapped = new WrappedCacheManager(
+                local, newSharedCaches(), new HibernateRegions(context), settings.useExpiries());
         register(wrapped);
         return wrapped;
+    }
+
+    /** Whether the evictions of a manager reach all nodes already. It may be the proxy of a wrapped bean. */
+    boolean isWrapped(CacheManager manager) {
+        Object target = AopProxyUtils.getSingletonTarget(manager);
+        return manager instanceof NodeCaches
+                || managers.stream()
+                        .anyMatch(known -> known instanceof WrappedCacheManager wrapped && wrapped.wraps(target));
     }
 
     SharedCaches newSharedCaches() {

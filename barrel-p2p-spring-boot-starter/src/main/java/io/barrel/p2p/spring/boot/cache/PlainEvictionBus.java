@@ -46,6 +46,16 @@ final class PlainEvictionBus implements EvictionBus {
         return () -> subscriptions.values().forEach(Subscription::close);
     }
 
+    @Override
+    public long millis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public long validUntil() {
+        return Long.MAX_VALUE;
+    }
+
     void listen(String cache) {
         EvictionListener listener = new EvictionListener() {
             @Override

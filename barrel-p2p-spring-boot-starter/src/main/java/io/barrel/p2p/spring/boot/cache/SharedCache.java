@@ -2,9 +2,11 @@ package io.barrel.p2p.spring.boot.cache;
 
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import io.barrel.p2p.spring.boot.cache.HashedKey.Schema;
 import io.barrel.p2p.spring.boot.cache.RecentEvictions.Change;
 import io.barrel.p2p.spring.boot.cache.WritesInProgress.Write;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ final class SharedCache {
 
     private final String name;
     private final Consumer<List<Eviction>> publisher;
+    private final EvictionBus bus;
     private final CacheKeys keys;
     private final CacheWarnings warnings;
     private final RecentEvictions recent = new RecentEvictions();
@@ -42,8 +45,13 @@ final class SharedCache {
     private volatile boolean used;
     private volatile CacheStore store;
 
+    /** Null if the values of the store expire. */
+    private volatile @Nullable PeriodicClear periodicClear;
+
     /** Creates a cache without a store: it holds no value, but records evictions. */
-    SharedCache(String name, Consumer<List<Eviction>> publisher, CacheKeys keys, CacheWarnings warnings) {
+    SharedCache(
+            String name, Consumer<List<Eviction>> publisher, EvictionBus bus, CacheKeys keys, CacheWarnings warnings) {
+        this.bus = bus;
         this.name = name;
         this.publisher = publisher;
         this.keys = keys;
@@ -53,7 +61,7 @@ final class SharedCache {
 
     /** Creates another cache, which knows when this one was last cleared. */
     SharedCache derive(String otherName, Consumer<List<Eviction>> otherPublisher) {
-        SharedCache other = new SharedCache(otherName, otherPublisher, keys, warnings);
+        SharedCache other = new SharedCache(otherName, otherPublisher, bus, keys, warnings);
         other.recent.inherit(recent);
         return other;
     }
@@ -72,10 +80,20 @@ final class SharedCache {
         return used;
     }
 
-    /** The store, for reading a value. */
+    /** The store, without the values that have expired. */
     CacheStore readStore() {
         provisional.evictDue();
+        if (periodicClear != null) {
+            clearIfDue(bus.millis());
+        }
         return store;
+    }
+
+    private void clearIfDue(long now) {
+        PeriodicClear periodic = periodicClear;
+        if (periodic != null && periodic.poll(now)) {
+            clearLocally();
+        }
     }
 
     /** The store, for adding a value. */
@@ -84,24 +102,34 @@ final class SharedCache {
         return readStore().cache();
     }
 
-    /** Removes a key if a change has overtaken a write of it that is still in progress, and returns whether it did. */
-    boolean evictIfOvertaken(Object key) {
-        boolean overtaken = writes.isOvertaken(key);
-        if (overtaken) {
+    /**
+     * Removes a key if its value must not be served, and returns whether it did: a change has overtaken a write that is
+     * still in progress, or the node may have missed an eviction. Each read calls it, so it reads the clock at most once.
+     */
+    boolean evictIfStale(Object key) {
+        provisional.evictDue();
+        boolean stale = writes.isOvertaken(key);
+        long validUntil = bus.validUntil();
+        if (validUntil != Long.MAX_VALUE || periodicClear != null) {
+            long now = bus.millis();
+            clearIfDue(now);
+            stale |= now >= validUntil;
+        }
+        if (stale) {
             evictLocally(key);
         }
-        return overtaken;
+        return stale;
     }
 
     /** As {@link CacheStore#peek}. */
     @Nullable
     ValueWrapper peek(Object key) {
-        return evictIfOvertaken(key) ? null : store.peek(key);
+        return evictIfStale(key) ? null : store.peek(key);
     }
 
     @Nullable
     ValueWrapper getIfPresent(Object key) {
-        ValueWrapper value = evictIfOvertaken(key) ? null : readStore().getIfPresent(key);
+        ValueWrapper value = evictIfStale(key) ? null : store.getIfPresent(key);
         if (value != null && !used) {
             used = true;
             warnings.isBypassed(name);
@@ -109,7 +137,9 @@ final class SharedCache {
         return value;
     }
 
-    void setStore(CacheStore newStore) {
+    /** @param clearPeriod null if the store needs no {@link PeriodicClear} */
+    void setStore(CacheStore newStore, @Nullable Duration clearPeriod) {
+        periodicClear = clearPeriod == null ? null : new PeriodicClear(clearPeriod, bus.millis());
         store = newStore;
         newStore.initialKeys().forEach(key -> index(hash(key)));
     }

@@ -7,6 +7,8 @@ import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.cache.EvictionsClient;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
+import io.barrel.p2p.spring.boot.cache.CacheOptions.Settings;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,7 +57,7 @@ final class SharedCaches implements AutoCloseable {
         this.warnings = new CacheWarnings(problems);
         this.bus = evictions instanceof EvictionBus own ? own : new PlainEvictionBus(evictions);
         this.all = new TransactionalCache(new SharedCache(
-                EvictionBus.ALL_CACHES, this::publishClearAll, new CacheKeys(writers, warnings), warnings));
+                EvictionBus.ALL_CACHES, this::publishClearAll, bus, new CacheKeys(writers, warnings), warnings));
         this.subscription = bus.subscribe(
                 bus instanceof PlainEvictionBus
                         ? this::onEviction
@@ -66,18 +68,18 @@ final class SharedCaches implements AutoCloseable {
         return warnings;
     }
 
-    /**
-     * Binds a store to the cache of its name, replacing an earlier one.
+    /** Binds a store to the cache of its name, replacing an earlier one.
      *
-     * @throws IllegalArgumentException if the name is not valid
+     * @param expiry how often the store is cleared; null for the default, which applies only if its values do not
+     *     expire @throws IllegalArgumentException if the name is not valid
      */
-    TransactionalCache share(CacheStore store) {
+    TransactionalCache share(CacheStore store, @Nullable Duration expiry) {
         String name = EvictionsClient.checkName(store.cache().getName());
         if (bus instanceof PlainEvictionBus plain) {
             plain.listen(name);
         }
         TransactionalCache cache = use(name);
-        cache.shared().setStore(store);
+        cache.shared().setStore(store, expiry != null || store.expiresAfterWrite() ? expiry : Settings.DEFAULT_EXPIRY);
         return cache;
     }
 
@@ -94,7 +96,7 @@ final class SharedCaches implements AutoCloseable {
     synchronized void remove(String name) {
         TransactionalCache removed = used.remove(name);
         if (removed != null) {
-            removed.shared().setStore(new CacheStore(new NoOpCache(name)));
+            removed.shared().setStore(new CacheStore(new NoOpCache(name)), null);
         }
     }
 

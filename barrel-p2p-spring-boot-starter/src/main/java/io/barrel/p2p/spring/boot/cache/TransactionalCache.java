@@ -87,8 +87,8 @@ final class TransactionalCache {
             }
             shared.evictLocally(key);
         }
-        shared.evictIfOvertaken(key);
-        CacheStore store = shared.readStore();
+        shared.evictIfStale(key);
+        CacheStore store = shared.store();
         long since = now();
         ValueWrapper before = store.peek(key);
         ValueWrapper value = store.cache().get(key);
@@ -155,7 +155,7 @@ final class TransactionalCache {
         PendingChanges hiding = pendingChangesFor(key);
         ValueWrapper present = hiding == null ? null : hiding.get(key);
         if (present == null) {
-            shared.evictIfOvertaken(key);
+            shared.evictIfStale(key);
             present = shared.writeStore().putIfAbsent(key, value);
         }
         if (present == null) {

@@ -1,9 +1,11 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -28,14 +30,28 @@ final class WrappedCacheManager implements NodeCaches, DisposableBean {
     private final CacheManager local;
     private final SharedCaches shared;
     private final Predicate<SharedCache> hidden;
+    private final Function<String, @Nullable Duration> expiries;
     private final Map<String, TransactionalCache> caches = new ConcurrentHashMap<>();
 
-    /** @param hidden the caches that must not be listed as shared */
-    WrappedCacheManager(CacheManager local, SharedCaches shared, Predicate<SharedCache> hidden) {
+    /**
+     * @param hidden the caches that must not be listed as shared
+     * @param expiries as in {@link SharedCaches#share}, by the name of a cache
+     */
+    WrappedCacheManager(
+            CacheManager local,
+            SharedCaches shared,
+            Predicate<SharedCache> hidden,
+            Function<String, @Nullable Duration> expiries) {
+        this.expiries = expiries;
         this.local = local;
         this.shared = shared;
         this.hidden = hidden;
         local.getCacheNames().forEach(this::getCache);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // compared by identity
+    boolean wraps(@Nullable Object manager) {
+        return local == manager;
     }
 
     private static boolean isPresent(String type) {
@@ -59,7 +75,9 @@ final class WrappedCacheManager implements NodeCaches, DisposableBean {
             }
             cache = caches.compute(
                     name,
-                    (same, known) -> known != null && isStoreOf(known, found) ? known : shared.share(storeOf(found)));
+                    (same, known) -> known != null && isStoreOf(known, found)
+                            ? known
+                            : shared.share(storeOf(found), expiries.apply(name)));
         }
         return cache.shared().store().newHandle(cache);
     }

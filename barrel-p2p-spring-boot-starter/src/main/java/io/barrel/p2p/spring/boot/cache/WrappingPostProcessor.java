@@ -1,9 +1,12 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
@@ -15,9 +18,12 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.EnvironmentAware;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -29,7 +35,7 @@ import org.springframework.util.ClassUtils;
 final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware, EnvironmentAware {
 
     private ConfigurableListableBeanFactory beans;
-    private boolean enabled;
+    private Environment environment;
 
     @Override
     public void setBeanFactory(BeanFactory beanFactory) {
@@ -38,7 +44,7 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
 
     @Override
     public void setEnvironment(Environment environment) {
-        this.enabled = CacheOptions.wraps(environment);
+        this.environment = environment;
     }
 
     /** Whether it is a singleton of the application, all of whose methods a proxy can pass on. */
@@ -64,13 +70,17 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!enabled
-                || !(bean instanceof CacheManager local)
+        if (!(bean instanceof CacheManager local)
                 || !LocalCacheManagers.mayBeLocal(local)
-                || !canWrap(beans, name, local)) {
+                || !canWrap(beans, name, local)
+                || !CacheOptions.wraps(environment, wrapsByDefault(name, local))) {
             return bean;
         }
-        CacheManager wrapped = beans.getBean(P2pCaches.class).wrap(local);
+        P2pCaches caches = beans.getBean(P2pCaches.class);
+        if (caches.isWrapped(local)) {
+            return bean;
+        }
+        CacheManager wrapped = caches.wrap(local);
         ProxyFactory proxy = forwarding(local, CacheManager.class, wrapped);
         proxy.addAdvisor(0, new DefaultPointcutAdvisor(new CovariantGetCache(), (MethodInterceptor) call -> {
             String cacheName = (String) Objects.requireNonNull(call.getArguments()[0]);
@@ -83,6 +93,16 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
         return proxy.getProxy(beans.getBeanClassLoader());
     }
 
+    /** A native image cannot create the proxy. A manager whose problem is acknowledged is meant to be local. */
+    private boolean wrapsByDefault(String name, CacheManager manager) {
+        List<String> acknowledged = Binder.get(environment)
+                .bind(P2pProperties.PREFIX + ".problems.acknowledged", Bindable.listOf(String.class))
+                .orElseGet(List::of);
+        return !NativeDetector.inNativeImage()
+                && !ProblemCode.EVICTIONS_LOCAL.acknowledgedBy(acknowledged).test(name)
+                && HeapManagers.includes(manager);
+    }
+
     /** For a proxy of the class of the target, which calls the wrapper for the methods of the interface. */
     private static <T> ProxyFactory forwarding(T target, Class<T> api, T wrapper) {
         ProxyFactory proxy = new ProxyFactory(target);
@@ -90,6 +110,10 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
         // Otherwise Spring warns of the final methods that canWrap accepts.
         proxy.setOptimize(true);
         proxy.addAdvice((MethodInterceptor) call -> {
+            // Each call of a cached method comes here, so it must not look a method up.
+            if (wrapper instanceof CacheManager manager && isGetCache(call.getMethod())) {
+                return manager.getCache((String) Objects.requireNonNull(call.getArguments()[0]));
+            }
             Method method = ClassUtils.getMethodIfAvailable(
                     api, call.getMethod().getName(), call.getMethod().getParameterTypes());
             return method == null
@@ -99,14 +123,18 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
         return proxy;
     }
 
+    private static boolean isGetCache(Method method) {
+        return method.getName().equals("getCache")
+                && method.getParameterCount() == 1
+                && method.getParameterTypes()[0] == String.class;
+    }
+
     /** A {@code getCache} that must return the class of its provider, as that of Cache2k. */
     private static final class CovariantGetCache extends StaticMethodMatcherPointcut {
 
         @Override
         public boolean matches(Method method, Class<?> type) {
-            return method.getName().equals("getCache")
-                    && Arrays.equals(method.getParameterTypes(), new Class<?>[] {String.class})
-                    && method.getReturnType() != Cache.class;
+            return isGetCache(method) && method.getReturnType() != Cache.class;
         }
     }
 }

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,7 +150,9 @@ class CacheConfigurationTests {
 
     @Test
     void managerThatSpringBootPrefersIsKeptWithAWarning(CapturedOutput output) {
-        runner.withBean(ConcurrentMapCache.class, () -> new ConcurrentMapCache("own"))
+        runner.withBean(
+                        ConcurrentMapCache.class,
+                        () -> new ConcurrentMapCache("own", new ConcurrentSkipListMap<>(), true))
                 .run(context -> assertThat(context).hasSingleBean(SimpleCacheManager.class));
         assertThat(output.getOut()).containsOnlyOnce("stay on this node").contains("barrel.p2p.cache.wrap=true");
         runner.withPropertyValues("spring.cache.type=caffeine")

@@ -77,7 +77,7 @@ class CacheFixesTests {
     void localManagerIsWrappedByThePropertyOrDeclaredLocal() {
         String simple = "spring.cache.type=simple";
         String off = "barrel.p2p.cache.enabled=false";
-        assertThat(fixes(runner -> runner.withPropertyValues(simple)))
+        assertThat(fixes(runner -> runner.withPropertyValues(simple, "barrel.p2p.cache.wrap=false")))
                 .singleElement()
                 .asString()
                 .contains(WRAP, off);

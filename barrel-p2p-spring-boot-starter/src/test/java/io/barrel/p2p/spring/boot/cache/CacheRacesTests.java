@@ -71,9 +71,13 @@ class CacheRacesTests {
 
     private static SharedCache share(Cache store) {
         CacheWarnings warnings = new CacheWarnings(new Problems(() -> 0));
-        SharedCache shared =
-                new SharedCache(store.getName(), evictions -> {}, new CacheKeys(List::of, warnings), warnings);
-        shared.setStore(CaffeineStore.of(store));
+        SharedCache shared = new SharedCache(
+                store.getName(),
+                evictions -> {},
+                LinkedEvictions.of(1).get(0),
+                new CacheKeys(List::of, warnings),
+                warnings);
+        shared.setStore(CaffeineStore.of(store), null);
         return shared;
     }
 

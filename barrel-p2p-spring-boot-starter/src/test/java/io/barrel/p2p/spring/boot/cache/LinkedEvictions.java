@@ -25,6 +25,9 @@ final class LinkedEvictions implements Evictions, EvictionBus {
     /** All that was published. */
     final List<Eviction> published = new CopyOnWriteArrayList<>();
 
+    /** The time of the node, in milliseconds. */
+    long now;
+
     private LinkedEvictions(List<LinkedEvictions> nodes) {
         this.nodes = nodes;
     }
@@ -56,6 +59,16 @@ final class LinkedEvictions implements Evictions, EvictionBus {
                 listener.evicted(key);
             }
         });
+    }
+
+    @Override
+    public long millis() {
+        return now;
+    }
+
+    @Override
+    public long validUntil() {
+        return Long.MAX_VALUE;
     }
 
     int listeners() {

@@ -127,8 +127,8 @@ class P2pCacheManagerTests {
         healthy.put("apple", 1);
         LinkedEvictions node = LinkedEvictions.of(1).get(0);
         try (SharedCaches caches = new SharedCaches(node, List::of)) {
-            caches.share(new CacheStore(broken));
-            caches.share(new CacheStore(healthy));
+            caches.share(new CacheStore(broken), null);
+            caches.share(new CacheStore(healthy), null);
 
             assertThatThrownBy(() -> node.receive(Eviction.ofAll(EvictionBus.ALL_CACHES)))
                     .isSameAs(failure);
@@ -170,7 +170,7 @@ class P2pCacheManagerTests {
         }));
         local.initializeCaches();
         Cache cache = Objects.requireNonNull(
-                new WrappedCacheManager(local, new SharedCaches(nodes.get(0), List::of), hidden -> false)
+                new WrappedCacheManager(local, new SharedCaches(nodes.get(0), List::of), hidden -> false, name -> null)
                         .getCache("prices"));
         IntStream.range(0, 1_100).forEach(key -> cache.put(key, "value"));
         assertThat(reads).hasValue(0);

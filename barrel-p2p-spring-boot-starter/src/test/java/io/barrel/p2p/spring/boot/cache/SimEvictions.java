@@ -36,7 +36,9 @@ final class SimEvictions {
     /** What the application gets. */
     Evictions evictions() {
         return (Evictions) proxy(real, (proxy, method, arguments) -> {
-            beforeSend.run();
+            if (method.getReturnType() != long.class) {
+                beforeSend.run();
+            }
             Object[] delayed = Arrays.stream(orEmpty(arguments))
                     .map(argument -> isListener(argument) ? delay(argument) : argument)
                     .toArray();

@@ -28,7 +28,10 @@ class WithoutOptionalLibrariesTests {
         public Boolean call() {
             List<Cache> caches = LinkedEvictions.of(2).stream()
                     .map(node -> new WrappedCacheManager(
-                            new ConcurrentMapCacheManager(), new SharedCaches(node, List::of), cache -> false))
+                            new ConcurrentMapCacheManager(),
+                            new SharedCaches(node, List::of),
+                            cache -> false,
+                            name -> null))
                     .map(manager -> Objects.requireNonNull(manager.getCache("prices")))
                     .toList();
             caches.get(0).put("apple", 1);

@@ -116,6 +116,11 @@ public final class NamedOptions<T extends Record>
         return properties.isEmpty();
     }
 
+    /** Whether no name has another option than this one, in its dashed form. */
+    public boolean setsOnly(String option) {
+        return properties.stream().allMatch(property -> property.option().equals(option));
+    }
+
     /**
      * The options for a name, which counts as used from now on; the defaults of the record for those that are not set.
      *
