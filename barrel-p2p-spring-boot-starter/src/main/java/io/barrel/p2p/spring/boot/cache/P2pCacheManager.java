@@ -47,6 +47,7 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
 
     private final SharedCaches shared;
     private final Function<String, Settings> settings;
+    private final PauseCheckingTicker ticker;
 
     // What the superclass builds caches from, and does not expose.
     /** Caffeine's specification; null if caches are built from a {@link Caffeine}, which cannot be copied. */
@@ -62,23 +63,26 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
      * @param json not used
      */
     public P2pCacheManager(Evictions evictions, @Nullable PayloadWriter json) {
+        this(
+                evictions instanceof EvictionsBean bean
+                        ? bean.caches().newSharedCaches()
+                        : new SharedCaches(evictions, List::of),
+                evictions instanceof EvictionsBean bean
+                        ? bean.caches().settings().use()
+                        : name -> Settings.NONE);
         if (evictions instanceof EvictionsBean bean) {
-            this.shared = bean.caches().newSharedCaches();
-            this.settings = bean.caches().settings().use();
             bean.caches().register(this);
             bean.caches()
                     .context()
                     .getBeanProvider(CaffeineSettings.class)
                     .ifAvailable(boot -> boot.applyDefaults(this));
-        } else {
-            this.shared = new SharedCaches(evictions, List::of);
-            this.settings = name -> Settings.NONE;
         }
     }
 
     P2pCacheManager(SharedCaches shared, Function<String, Settings> settings) {
         this.shared = shared;
         this.settings = settings;
+        this.ticker = new PauseCheckingTicker(shared.bus());
     }
 
     /**
@@ -120,6 +124,15 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
     }
 
     @Override
+    protected Cache createCaffeineCache(String name) {
+        Cache cache = super.createCaffeineCache(name);
+        if (specification != null && cache instanceof P2pCaffeineCache own) {
+            own.shared().checkHitsWith(ticker::isStale);
+        }
+        return cache;
+    }
+
+    @Override
     protected com.github.benmanes.caffeine.cache.Cache<Object, Object> createNativeCaffeineCache(String name) {
         Caffeine<Object, Object> own = ownBuilder(name);
         if (own != null && loader == null) {
@@ -149,7 +162,7 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
             }
             shared.warnings().builderIsIgnored(name);
         }
-        return Caffeine.from(own.override(common == null ? "" : common));
+        return Caffeine.from(own.override(common == null ? "" : common)).ticker(ticker);
     }
 
     @Override

@@ -36,6 +36,10 @@ final class P2pCaffeineCache extends CaffeineCache implements CacheHandle {
         this.async = true;
     }
 
+    SharedCache shared() {
+        return cache.shared();
+    }
+
     /** The same cache for another caller. */
     Cache newHandle() {
         return async ? new P2pCaffeineCache(cache, this, getAsyncCache()) : new P2pCaffeineCache(cache, this);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -47,6 +48,9 @@ final class SharedCache {
 
     /** Null if the values of the store expire. */
     private volatile @Nullable PeriodicClear periodicClear;
+
+    /** Takes the place of the clock for a hit; null unless the store has a {@link PauseCheckingTicker}. */
+    private volatile @Nullable BooleanSupplier isHitStale;
 
     /** Creates a cache without a store: it holds no value, but records evictions. */
     SharedCache(
@@ -104,7 +108,7 @@ final class SharedCache {
 
     /**
      * Removes a key if its value must not be served, and returns whether it did: a change has overtaken a write that is
-     * still in progress, or the node may have missed an eviction. Each read calls it, so it reads the clock at most once.
+     * still in progress, or the node may have missed an eviction.  It reads the clock at most once.
      */
     boolean evictIfStale(Object key) {
         provisional.evictDue();
@@ -129,7 +133,14 @@ final class SharedCache {
 
     @Nullable
     ValueWrapper getIfPresent(Object key) {
-        ValueWrapper value = evictIfStale(key) ? null : store.getIfPresent(key);
+        BooleanSupplier stale = isHitStale;
+        ValueWrapper value;
+        if (stale == null || writes.isOvertaken(key)) {
+            value = evictIfStale(key) ? null : store.getIfPresent(key);
+        } else {
+            value = readStore().getIfPresent(key);
+            value = stale.getAsBoolean() ? null : value;
+        }
         if (value != null && !used) {
             used = true;
             warnings.isBypassed(name);
@@ -139,9 +150,14 @@ final class SharedCache {
 
     /** @param clearPeriod null if the store needs no {@link PeriodicClear} */
     void setStore(CacheStore newStore, @Nullable Duration clearPeriod) {
+        isHitStale = null;
         periodicClear = clearPeriod == null ? null : new PeriodicClear(clearPeriod, bus.millis());
         store = newStore;
         newStore.initialKeys().forEach(key -> index(hash(key)));
+    }
+
+    void checkHitsWith(BooleanSupplier isStale) {
+        isHitStale = isStale;
     }
 
     /** A time before all changes in the future. To be taken before a value is read from its source. */

@@ -64,6 +64,10 @@ final class SharedCaches implements AutoCloseable {
                         : eviction -> ApplicationCode.multicast(() -> onEviction(eviction)));
     }
 
+    EvictionBus bus() {
+        return bus;
+    }
+
     CacheWarnings warnings() {
         return warnings;
     }

@@ -90,6 +90,8 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
                     : forwarding(Objects.requireNonNull(local.getCache(cacheName)), Cache.class, cache)
                             .getProxy(beans.getBeanClassLoader());
         }));
+        // Saves the look-up of the advice in each call.
+        proxy.setFrozen(true);
         return proxy.getProxy(beans.getBeanClassLoader());
     }
 

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -84,16 +87,18 @@ class StaleCacheTests {
         assertThat(title(second)).isEqualTo("new");
     }
 
-    @Test
-    void requestThatRunsBeforeTheLoopHasResumed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"caffeine", "simple"})
+    void requestThatRunsBeforeTheLoopHasResumed(String type) {
         Instance first = add("a").start();
-        Instance paused = cached(add("b").start());
+        Instance paused = cached(add("b").start("spring.cache.type=" + type));
 
         paused.host.pause();
         first.bean(Titles.class).rename(7, "new");
         cluster.advance(Duration.ofSeconds(10));
 
-        assertThat(title(paused)).isEqualTo("new");
+        // Caffeine notices a pause by the real clock.
+        await().untilAsserted(() -> assertThat(title(paused)).isEqualTo("new"));
         paused.host.resume();
         assertCachesAgain(paused);
     }

@@ -22,12 +22,13 @@ final class RegistryProblems {
                 leased
                         ? ProblemCode.NODE_UNREACHABLE.warning(
                                 name,
-                                unreachable + "With barrel.p2p.jdbc.lease.always, jobs, reminders and maps work; cache"
-                                        + " evictions, messages and services do not, and shards are not spread.",
+                                unreachable
+                                        + "With barrel.p2p.jdbc.lease.always, jobs, reminders and maps work; messages and services do not, shards are not spread, and caches are cleared every 2 s.",
                                 open + ", if you need those.")
                         : ProblemCode.NODE_UNREACHABLE.error(
                                 name,
-                                unreachable + "Cache evictions, messages and services do not reach it. Only one side of"
+                                unreachable
+                                        + "Messages and services do not reach it, and caches are cleared every 2 s. Only one side of"
                                         + " the network partition leads and runs jobs and reminders, or both with"
                                         + " barrel.p2p.claim.during-partition=availability.",
                                 open + ". If there is no network between them, set barrel.p2p.jdbc.lease.always=true.");
