@@ -38,7 +38,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Reads a cache through Spring's {@link CaffeineCacheManager}, and through the {@link P2pCacheManager} of a running
- * node. The cache has neither a size nor an expiry, so Caffeine's own share is as small as it can be.
+ * node. Both caches have the default expiry of the latter, and no size.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -72,7 +72,10 @@ public class CacheBenchmark {
         directory = Files.createTempDirectory("barrel-p2p-cache");
         node = Nodes.create(NodeId.of("cache@bench"), directory);
         node.start();
-        caches = manager.equals("p2p") ? new P2pCacheManager(node.evictions(), null) : new CaffeineCacheManager();
+        CaffeineCacheManager chosen =
+                manager.equals("p2p") ? new P2pCacheManager(node.evictions(), null) : new CaffeineCacheManager();
+        chosen.setCacheSpecification("expireAfterWrite=10m");
+        caches = chosen;
         context = new AnnotationConfigApplicationContext();
         context.registerBean(CacheManager.class, () -> caches);
         context.register(Prices.class, EmptyTransactions.class);
