@@ -129,7 +129,7 @@ public final class Capabilities implements Capability {
 
         this.membership = new MembershipClient(running::get, config.membership(), config.listenPort(), notRunning);
         this.gossip = new GossipClient(running::get, config.gossip(), shared.subscribers, notRunning, shared.failures);
-        shared.problems.check(shared.subscribers::blocked);
+
         this.messaging = new MessagingClient(
                 () -> running.get().flatMap(NodeEngine::messaging),
                 config.messaging(),

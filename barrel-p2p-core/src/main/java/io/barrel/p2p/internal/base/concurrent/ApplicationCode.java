@@ -65,8 +65,8 @@ public final class ApplicationCode {
     }
 
     /**
-     * Runs a listener of the starter that only calls several listeners of the application, such as Spring's
-     * multicaster. Each of those calls then counts as an outermost one, at the site of the current call.
+     * Runs a listener of the starter that only calls several listeners of the application, each through this class.
+     * Each of those calls then counts as an outermost one, at the site of the current call.
      */
     public static void multicast(Runnable dispatcher) {
         RunningTask.multicast(dispatcher);

@@ -1,422 +1,259 @@
 package io.barrel.p2p.internal.base.concurrent;
 
-import io.barrel.p2p.internal.base.concurrent.Callback.State;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
+import java.util.Iterator;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes futures, whose dependent stages are callbacks of the application. At most {@link #LIMIT} callbacks run at
- * once. One that waits for a {@link NodeFuture} does not count meanwhile, and the rest of its batch goes on.
+ * Completes futures, whose dependent stages are callbacks of the application. {@link #WORKERS} workers drain one queue
+ * of batches, and a timer adds workers while completions are overdue. It watches progress, and ignores why a callback
+ * blocks. A worker ends when the queue is empty.
  *
- * <p>A callback that has finished waiting, and the completions that one waits for, usually go first. The running
- * callbacks may be blocked on a lock or a connection that it holds. So it exceeds the limit if they all wait for locks,
- * and each second in which nothing moves adds a turn for such callbacks.
+ * <p>A blocked callback may wait for a completion that was queued after it. So additional workers take the newest
+ * batch and the oldest in turn, and half of the threads are reserved for what arrives once the others are in use.
  *
- * <p>Any thread may call it. Its lock guards the queues and the counts, and is not held during a callback.
+ * <p>Any thread may call it. Its monitor guards the queue and the counts, and is not held during a callback.
  */
-public final class CallbackScheduler {
+public final class CallbackScheduler implements CallSite {
 
-    /** How many callbacks may run at once. */
-    public static final int LIMIT = 4;
+    /** How many callbacks run at once while none is overdue. */
+    static final int WORKERS = 4;
 
-    /** How many callbacks may wait without counting against the limit. */
-    public static final int MAX_WAITING = 256;
+    /** How many callbacks may block before only the reserve is left. */
+    public static final int MAX_BLOCKED = 256;
 
-    /** The threads that it needs at most. Half are for callbacks of calls that a waiting callback has made. */
-    public static final int MAX_THREADS = 2 * (LIMIT + MAX_WAITING);
+    /** The threads that it needs at most. */
+    public static final int MAX_THREADS = 2 * MAX_BLOCKED;
 
-    private static final long POLL_MILLIS = 5;
-    private static final long CHECK_MILLIS = 1_000;
+    /** A completion is overdue at the second tick that finds it waiting. */
+    static final long TICK_MILLIS = 10;
 
-    /** A poll can be wrong. So a callback gives its turn to another only when so many polls have found it waiting. */
-    private static final int BRIEF_POLLS = 20;
-
-    /** For how many checks an unused extra turn is kept, because the next callbacks would stall in the same way. */
-    private static final int EXTRA_CHECKS = 60;
-
-    /** How often waiting callbacks may go first. Then they alternate with the others, which would starve otherwise. */
-    private static final int MAX_OVERTAKEN = 16;
-
-    /** In place of {@link #MAX_WAITING} in a simulation, where the waits nest on one stack. */
-    private static final int MAX_NESTED = 32;
+    /** While callbacks do return, workers are added only up to this number, because they may compete for the CPU. */
+    private static final int MAX_BUSY = 64;
 
     private final ExecutorService executor;
-    private final Timer poll;
-    private final Timer check;
+    private final ObjLongConsumer<Runnable> timer;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition mayResume = lock.newCondition();
-    private final Deque<CompletionBatch> queued = new ArrayDeque<>();
+    /** Also has the batches that workers have begun, so that others can take over. */
+    private final Deque<CompletionBatch> queue = new ArrayDeque<>();
 
-    /** The completions of calls whose owners wait. */
-    private final Deque<CompletionBatch> awaited = new ArrayDeque<>();
+    private final int maxBlocked;
+    private int workers;
+    private int limit = WORKERS;
+    private long batches;
+    private long ticks;
 
-    private final List<CallbackWorker> workers = new ArrayList<>();
+    /** The reserve takes only the batches with this number or a later one. */
+    private long reserveFrom;
 
-    /** How many of the workers wait, including those that are {@link #resuming}. */
-    private int waiting;
+    private boolean newestFirst;
+    private boolean isTicking;
+    private boolean isFinished;
 
-    /** How many of those are {@link State#WAITING_BRIEFLY}. */
-    private int waitingBriefly;
-
-    /** How many callbacks have finished waiting, and wait for their turn. */
-    private int resuming;
-
-    /** Whether a waiting callback has got its turn or its completion since the last check, or needed neither then. */
-    private boolean progress = true;
-
-    /** By how many turns the waiting callbacks are ahead of the {@link #queued} batches. */
-    private int overtaken;
-
-    /** The turns that stalls have added. */
-    private int extraTurns;
-
-    /** How many checks ago the last of them was added or used. */
-    private int extraTurnsAge;
-
-    private volatile int maxWaiting = MAX_WAITING;
-    private volatile boolean yielding;
+    /** Whether a completion has begun since the last tick. */
+    private volatile boolean progress;
 
     /**
      * A scheduler without completions.
      *
      * @param executor runs {@link #MAX_THREADS} tasks at once
      * @param timer runs a task that does not block after so many milliseconds; rejects it after the node's stop
+     * @param maxBlocked at most {@link #MAX_BLOCKED}
      */
-    public CallbackScheduler(ExecutorService executor, ObjLongConsumer<Runnable> timer) {
+    public CallbackScheduler(ExecutorService executor, ObjLongConsumer<Runnable> timer, int maxBlocked) {
         this.executor = executor;
-        this.poll = new Timer(timer, POLL_MILLIS, this::pollAll);
-        this.check = new Timer(timer, CHECK_MILLIS, this::check);
+        this.timer = timer;
+        this.maxBlocked = maxBlocked;
+    }
+
+    /** Runs so many completions, each once by its index. After {@link #finish}, this thread runs them. */
+    public void execute(int size, IntConsumer completions) {
+        CompletionBatch batch;
+        boolean isLate;
+        synchronized (this) {
+            batch = new CompletionBatch(size, completions, batches++, ticks);
+            isLate = isFinished;
+            if (!isLate) {
+                queue.add(batch);
+            }
+        }
+        if (isLate) {
+            run(batch);
+        } else {
+            startWorkers();
+        }
+    }
+
+    /** Starts as many workers as the limit allows, and the timer if completions still wait. */
+    private void startWorkers() {
+        for (CompletionBatch batch = takeForNewWorker(); batch != null && start(batch); ) {
+            batch = takeForNewWorker();
+        }
+        if (beginTicking()) {
+            Tasks.executeOrDrop(task -> timer.accept(task, TICK_MILLIS), () -> tick(WORKERS));
+        }
+    }
+
+    private synchronized @Nullable CompletionBatch takeForNewWorker() {
+        CompletionBatch batch = workers < limit ? take(workers + 1) : null;
+        if (batch != null && ++workers == maxBlocked) {
+            reserveFrom = batches;
+        }
+        return batch;
+    }
+
+    /** The next batch for one of so many workers; null if there is none. */
+    private @Nullable CompletionBatch take(int among) {
+        boolean isReserve = among > maxBlocked;
+        newestFirst = isReserve || (among > WORKERS && !newestFirst);
+        for (Iterator<CompletionBatch> all = newestFirst ? queue.descendingIterator() : queue.iterator();
+                all.hasNext(); ) {
+            CompletionBatch batch = all.next();
+            if (!batch.hasNext()) {
+                all.remove();
+            } else if (isReserve && !isFinished && batch.number < reserveFrom) {
+                break;
+            } else if (!batch.hasWorker || isOverdue(batch)) {
+                batch.hasWorker = true;
+                return batch;
+            }
+        }
+        return null;
+    }
+
+    private boolean isOverdue(CompletionBatch batch) {
+        return ticks - batch.queuedAt >= 2;
+    }
+
+    private boolean start(CompletionBatch first) {
+        try {
+            executor.execute(() -> work(first));
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            // The node stops, or there is no memory for a thread. The next tick or the stop runs the batch.
+            onWorkerEnded(first);
+            return false;
+        }
+    }
+
+    private void work(CompletionBatch first) {
+        CompletionBatch batch = first;
+        try {
+            for (; batch != null; batch = takeOrEnd()) {
+                run(batch);
+            }
+        } finally {
+            if (batch != null) {
+                onWorkerEnded(batch);
+                startWorkers();
+            }
+        }
+    }
+
+    private void run(CompletionBatch batch) {
+        RunningTask own = RunningTask.current();
+        for (int index = batch.next(); index >= 0; index = batch.next()) {
+            if (!progress) {
+                progress = true;
+            }
+            RunningTask task = RunningTask.beginCall(own, this);
+            try {
+                batch.completions.accept(index);
+            } finally {
+                RunningTask.endCall(task);
+            }
+        }
+    }
+
+    private synchronized @Nullable CompletionBatch takeOrEnd() {
+        CompletionBatch next = take(workers);
+        if (next == null) {
+            onWorkerEnded(null);
+        }
+        return next;
+    }
+
+    /** The limit keeps allowing for the workers that remain, because they may be blocked. */
+    private synchronized void onWorkerEnded(@Nullable CompletionBatch unfinished) {
+        workers--;
+        limit = Math.min(limit, workers + WORKERS);
+        if (unfinished != null) {
+            unfinished.hasWorker = false;
+        }
+    }
+
+    private synchronized boolean beginTicking() {
+        boolean begins = !isTicking && oldest() != null;
+        isTicking |= begins;
+        return begins;
+    }
+
+    /** The oldest batch with a completion that has not begun; null if there is none. */
+    private synchronized @Nullable CompletionBatch oldest() {
+        while (!queue.isEmpty() && !queue.element().hasNext()) {
+            queue.remove();
+        }
+        return queue.peek();
+    }
+
+    /** @param step how many workers to add if no completion has begun */
+    private void tick(int step) {
+        synchronized (this) {
+            ticks++;
+            isTicking = false;
+            CompletionBatch oldest = oldest();
+            if (oldest != null && isOverdue(oldest)) {
+                int wanted = progress && !isFinished ? Math.min(MAX_BUSY, workers + 1) : workers + step;
+                limit = Math.max(limit, Math.min(wanted, 2 * maxBlocked));
+            }
+            progress = false;
+        }
+        startWorkers();
     }
 
     /**
-     * Runs so many completions, each once by its index. After the shutdown, this thread runs them.
-     *
-     * @param owner the {@linkplain Callback#running running} callback that has made their calls; null if there is none
+     * Takes the place of the timer, which has stopped, until all completions have begun or that time has passed. Those
+     * that are left wait for a worker to return. To be called before the executor is shut down.
      */
-    public void execute(int size, IntConsumer completions, @Nullable Callback owner) {
-        CompletionBatch batch =
-                new CompletionBatch(size, completions, owner != null && owner.worker.scheduler == this ? owner : null);
-        if (!executor.isShutdown()) {
-            locked(() -> queueOf(batch).add(batch));
+    public void finish(long graceMillis) throws InterruptedException {
+        synchronized (this) {
+            isFinished = true;
         }
-        if (executor.isShutdown()) {
-            runHere(batch);
-        }
-    }
-
-    /** The queue of a batch. Its owners that do not wait yet remember it, so that it goes first once they do. */
-    private Deque<CompletionBatch> queueOf(CompletionBatch batch) {
-        for (Callback owner = Callback.running(batch.owner); owner != null; owner = owner.ancestor()) {
-            if (owner.state != State.RUNNING) {
-                return awaited;
-            }
-            while (!owner.completions.isEmpty() && !owner.completions.element().hasNext()) {
-                owner.completions.remove();
-            }
-            owner.completions.add(batch);
-        }
-        return queued;
-    }
-
-    /** Runs the batches that no running worker has on this thread. To be called after the executor's shutdown. */
-    public void finish() {
-        List<CompletionBatch> left = new ArrayList<>();
-        lock.lock();
-        try {
-            left.addAll(awaited);
-            left.addAll(queued);
-            workers.stream().filter(CallbackScheduler::counts).forEach(worker -> left.removeIf(worker.batch::equals));
-        } finally {
-            lock.unlock();
-        }
-        left.forEach(CallbackScheduler::runHere);
-    }
-
-    private static void runHere(CompletionBatch batch) {
-        for (int index = batch.next(); index >= 0; index = batch.next()) {
-            batch.completions.accept(index);
-        }
-    }
-
-    /** Changes the state under the lock, and then starts the workers that may run. */
-    private void locked(Runnable change) {
-        List<CallbackWorker> added = List.of();
-        lock.lock();
-        try {
-            change.run();
-            for (CompletionBatch next = take(); next != null; next = take()) {
-                CallbackWorker worker = new CallbackWorker(this, next);
-                added = added.isEmpty() ? new ArrayList<>(1) : added;
-                added.add(worker);
-                workers.add(worker);
-            }
-            yielding = isAnyHeldUp() || running() > LIMIT;
-            if (!workers.isEmpty()) {
-                check.start();
-            }
-            if (isAnyHeldUp()) {
-                pollSoon();
-            }
-        } finally {
-            lock.unlock();
-        }
-        added.forEach(this::start);
-    }
-
-    /** The batch with which another worker may run; null if there is none. */
-    private @Nullable CompletionBatch take() {
-        if (overtaken == MAX_OVERTAKEN && mayTakeQueued()) {
-            return takeQueued();
-        }
-        if (resuming > 0) {
-            if (mayContinue()) {
-                mayResume.signal();
-            }
-            return null;
-        }
-        if (!awaited.isEmpty() && workers.size() < MAX_THREADS && mayContinue()) {
-            onWaiterServed();
-            return awaited.poll();
-        }
-        return mayTakeQueued() ? takeQueued() : null;
-    }
-
-    private boolean mayTakeQueued() {
-        return !queued.isEmpty()
-                && running() + waitingBriefly + Math.max(0, waiting - waitingBriefly - maxWaiting) < LIMIT;
-    }
-
-    private CompletionBatch takeQueued() {
-        overtaken = Math.max(0, overtaken - 1);
-        return queued.remove();
-    }
-
-    /** A waiting callback has got its turn or its completion. */
-    private void onWaiterServed() {
-        progress = true;
-        if (!queued.isEmpty() && overtaken < MAX_OVERTAKEN) {
-            overtaken++;
-        }
-    }
-
-    /** Whether a waiting callback may get its turn or its completion. */
-    private boolean mayContinue() {
-        if (running() < LIMIT) {
-            return true;
-        }
-        if (running() < LIMIT + extraTurns) {
-            extraTurnsAge = 0;
-            return true;
-        }
-        return workers.stream().filter(CallbackScheduler::counts).allMatch(worker -> worker.isBlockedOnLock(lock));
-    }
-
-    private static boolean counts(CallbackWorker worker) {
-        Callback callback = worker.callback;
-        return callback == null || callback.state == State.RUNNING;
-    }
-
-    private int running() {
-        return workers.size() - waiting;
-    }
-
-    private boolean isAnyHeldUp() {
-        return resuming > 0 || !awaited.isEmpty();
-    }
-
-    private void start(CallbackWorker worker) {
-        try {
-            executor.execute(worker);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            // The node stops, or there is no memory for a thread. The poll or the stop runs the batch.
-            lock.lock();
-            try {
-                workers.remove(worker);
-                requeue(worker.batch);
-            } finally {
-                lock.unlock();
-            }
-            pollSoon();
-        }
-    }
-
-    /** Whether a worker must ask for its turn again after a callback. */
-    boolean mustYield() {
-        return yielding;
-    }
-
-    /** Returns whether the worker has got another batch. If not, it ends. */
-    boolean onBatchEnded(CallbackWorker worker, boolean mayGoOn) {
-        AtomicBoolean goesOn = new AtomicBoolean();
-        locked(() -> {
-            workers.remove(worker);
-            requeue(worker.batch);
-            CompletionBatch next = mayGoOn ? take() : null;
-            if (next != null) {
-                worker.batch = next;
-                workers.add(worker);
-                goesOn.setPlain(true);
+        for (long waited = 0; waited < graceMillis && oldest() != null; waited += TICK_MILLIS) {
+            tick(MAX_BUSY);
+            if (hasWorkers()) {
+                executor.awaitTermination(TICK_MILLIS, TimeUnit.MILLISECONDS);
             } else {
-                // Its callbacks' calls may outlive it, and must not retain the owners of its batches.
-                worker.batch = CompletionBatch.NONE;
-                worker.checkedBatch = null;
-            }
-        });
-        return goesOn.getPlain();
-    }
-
-    private void requeue(CompletionBatch batch) {
-        if (batch.hasNext()) {
-            Deque<CompletionBatch> queue = queueOf(batch);
-            if (queue.peek() != batch) {
-                queue.addFirst(batch);
-            }
-        }
-    }
-
-    /** False if it waits for a {@link NodeFuture} already. */
-    boolean beginWait(Callback callback) {
-        AtomicBoolean begun = new AtomicBoolean();
-        locked(() -> {
-            begun.setPlain(callback.state != State.WAITING);
-            setState(callback, State.WAITING);
-        });
-        return begun.getPlain();
-    }
-
-    /** The callback counts against the limit again. If it may block, it first waits for its turn. */
-    void endWait(Callback callback, boolean mayBlock) {
-        locked(() -> {
-            if (mayBlock) {
-                awaitTurn();
-            }
-            setState(callback, State.RUNNING);
-            if (callback.hasConverted()) {
-                pollSoon();
-            }
-        });
-    }
-
-    private void setState(Callback callback, State next) {
-        if (callback.state == State.RUNNING && next != State.RUNNING) {
-            waiting++;
-            callback.completions.stream().filter(CompletionBatch::hasNext).forEach(awaited::add);
-            callback.completions.clear();
-            requeue(callback.worker.batch);
-        } else if (callback.state != State.RUNNING && next == State.RUNNING) {
-            waiting--;
-        }
-        waitingBriefly += (next == State.WAITING_BRIEFLY ? 1 : 0) - (callback.state == State.WAITING_BRIEFLY ? 1 : 0);
-        callback.state = next;
-    }
-
-    void limitNesting() {
-        maxWaiting = MAX_NESTED;
-    }
-
-    /** An interrupt ends the wait, and stays set. */
-    private void awaitTurn() {
-        resuming++;
-        try {
-            while (!mayContinue() && !executor.isShutdown()) {
-                yielding = true;
-                boolean unusedSignalled = mayResume.await(CHECK_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            resuming--;
-            onWaiterServed();
-        }
-    }
-
-    void pollSoon() {
-        poll.start();
-    }
-
-    /** Finds the callbacks that wait in {@code allOf} or the like, of which no {@link NodeFuture} learns. */
-    private void pollAll() {
-        locked(() -> {
-            for (CallbackWorker worker : workers) {
-                worker.polled = true;
-                Callback callback = worker.callback;
-                if (callback != null && callback.state != State.WAITING) {
-                    poll(callback);
+                // No thread can be started.
+                for (CompletionBatch batch = oldest(); batch != null; batch = oldest()) {
+                    run(batch);
                 }
             }
-        });
-    }
-
-    private void poll(Callback callback) {
-        boolean waits = callback.worker.isWaitingForFuture() && callback.hasCombined();
-        callback.polls = waits ? Math.min(BRIEF_POLLS, callback.polls + 1) : 0;
-        State indirect = callback.polls < BRIEF_POLLS ? State.WAITING_BRIEFLY : State.WAITING_INDIRECTLY;
-        setState(callback, waits ? indirect : State.RUNNING);
-        if (waits || callback.hasConverted()) {
-            pollSoon();
         }
     }
 
-    /** Lets another worker join a batch that takes long, and detects a stall. */
-    private void check() {
-        locked(() -> {
-            for (CallbackWorker worker : workers) {
-                CompletionBatch batch = worker.batch;
-                if (worker.checkedBatch == batch
-                        && batch.hasNext()
-                        && !queued.contains(batch)
-                        && !awaited.contains(batch)) {
-                    requeue(batch);
-                }
-                worker.checkedBatch = batch;
-            }
-            if (isAnyHeldUp() && !progress) {
-                extraTurns = Math.min(MAX_THREADS, Math.max(extraTurns, running() - LIMIT) + 1);
-                extraTurnsAge = 0;
-            } else if (++extraTurnsAge == EXTRA_CHECKS) {
-                extraTurns = 0;
-            }
-            progress = !isAnyHeldUp();
-        });
+    private synchronized boolean hasWorkers() {
+        return workers > 0;
     }
 
-    /** Whether completions wait for a turn that this worker takes up. */
-    boolean isHoldingUpOthers(CallbackWorker worker) {
-        lock.lock();
-        try {
-            return (counts(worker) || waiting > maxWaiting)
-                    && (isAnyHeldUp() || queued.stream().anyMatch(CompletionBatch::hasNext));
-        } finally {
-            lock.unlock();
-        }
+    @Override
+    public String subject() {
+        return "callback:replies";
     }
 
-    /** A task that is scheduled at most once at a time. */
-    private record Timer(ObjLongConsumer<Runnable> timer, long millis, Runnable task, AtomicBoolean scheduled) {
+    @Override
+    public String description() {
+        return "a callback of a CompletionStage";
+    }
 
-        Timer(ObjLongConsumer<Runnable> timer, long millis, Runnable task) {
-            this(timer, millis, task, new AtomicBoolean());
-        }
-
-        void start() {
-            if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-                Tasks.executeOrDrop(later -> timer.accept(later, millis), () -> {
-                    scheduled.set(false);
-                    task.run();
-                });
-            }
-        }
+    @Override
+    public synchronized Backlog backlog(boolean saturated) {
+        return Backlog.of(workers >= maxBlocked);
     }
 }

@@ -2,26 +2,30 @@ package io.barrel.p2p.internal.base.concurrent;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 
-/** Completions that one thread runs in their order. Another may take over, so each is taken by an atomic index. */
+/** Completions that one thread runs in their order. Others may take over, so each is taken by an atomic index. */
 final class CompletionBatch {
-
-    static final CompletionBatch NONE = new CompletionBatch(0, index -> {}, null);
 
     /** Runs the completion with that index. */
     final IntConsumer completions;
 
-    /** The callback that may wait for these completions; null if none is known to. */
-    final @Nullable Callback owner;
+    /** How many batches were queued before it. */
+    final long number;
+
+    /** The scheduler's tick at which it was queued. */
+    final long queuedAt;
+
+    /** Guarded by the scheduler. */
+    boolean hasWorker;
 
     private final int size;
     private final AtomicInteger taken = new AtomicInteger();
 
-    CompletionBatch(int size, IntConsumer completions, @Nullable Callback owner) {
+    CompletionBatch(int size, IntConsumer completions, long number, long queuedAt) {
         this.size = size;
         this.completions = completions;
-        this.owner = owner;
+        this.number = number;
+        this.queuedAt = queuedAt;
     }
 
     boolean hasNext() {

@@ -40,11 +40,6 @@ public final class Futures {
         });
     }
 
-    /** The future of a stage, for the node's own use: a {@link NodeFuture} does not take it for the start of a wait. */
-    public static <T extends @Nullable Object> CompletableFuture<T> of(CompletionStage<T> stage) {
-        return stage instanceof NodeFuture<T> future ? future : stage.toCompletableFuture();
-    }
-
     /** The failure without the {@link CompletionException} that a dependent stage adds. */
     public static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

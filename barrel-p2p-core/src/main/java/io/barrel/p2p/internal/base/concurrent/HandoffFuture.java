@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.base.concurrent;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -40,7 +41,7 @@ public class HandoffFuture<T> extends NodeFuture<T> {
 
     /** A future for one stage of the source to complete. Cancelling it cancels the source. */
     public static <U> CompletableFuture<U> dependentOn(CompletionStage<?> stage) {
-        CompletableFuture<?> source = Futures.of(stage);
+        CompletableFuture<?> source = stage.toCompletableFuture();
         // Other classes of futures have their own way of waiting.
         CompletableFuture<U> result =
                 source instanceof HandoffFuture ? new HandoffFuture<>(1) : source.newIncompleteFuture();
@@ -53,7 +54,20 @@ public class HandoffFuture<T> extends NodeFuture<T> {
     public static void link(CompletionStage<?> source, CompletionStage<?> result) {
         if (source instanceof HandoffFuture<?> first && result instanceof HandoffFuture<?> second) {
             first.dependent = second;
+            second.dependOn(first);
         }
+    }
+
+    /** Makes this the future of a call, for which {@link #queue} may be called. Before the application gets it. */
+    public final void beginCall() {
+        source = new QueuedCompletion();
+    }
+
+    /** The task that runs a completion, unless a thread that waits for this future or a derived one has run it. */
+    public final Runnable queue(Runnable completion) {
+        QueuedCompletion call = Objects.requireNonNull(source);
+        call.set(completion);
+        return call;
     }
 
     /** Hands a completion to the waiting thread; false if none waits, or stages of the application would run on it. */
@@ -72,14 +86,15 @@ public class HandoffFuture<T> extends NodeFuture<T> {
     }
 
     /**
-     * Waits for a completion and runs it. Returns without one on timeout or interrupt, or if another thread waits
-     * already. Fork-join workers wait in the usual way, so that their pool can compensate.
+     * Waits for a completion and runs it. Returns without one on timeout or interrupt. A second waiter waits in the
+     * usual way, and so do fork-join workers, so that their pool can compensate.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // it only wakes this thread
     @Override
-    void await(long nanos) {
+    void awaitOnce(long nanos) {
         Thread self = Thread.currentThread();
-        if (isDone() || self instanceof ForkJoinWorkerThread || !WAITER.compareAndSet(this, null, self)) {
+        if (self instanceof ForkJoinWorkerThread || !WAITER.compareAndSet(this, null, self)) {
+            super.awaitOnce(nanos);
             return;
         }
         if (!wakeUpRegistered) {

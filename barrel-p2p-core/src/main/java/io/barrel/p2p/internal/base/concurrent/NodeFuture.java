@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.base.concurrent;
 
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,26 +11,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A future that the node gives to the application. The stages derived from it are of this class too. A callback that
- * waits for one tells its {@link CallbackScheduler}. Any thread.
+ * A future that the node gives to the application. The stages derived from it are of this class too. A thread that
+ * waits for one runs the completion of the underlying call itself, if no worker takes that. Any thread.
  */
 public class NodeFuture<T> extends CompletableFuture<T> {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.NodeFuture");
 
+    /** Each wait between two looks at the completion is twice as long as the one before, up to this. */
+    private static final long MAX_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long MIN_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** That of the call on which this future depends; null if none is known. */
+    volatile @Nullable QueuedCompletion source;
+
     /** A future that is not complete. */
     public NodeFuture() {}
 
     /** Completes this future as another one completes, and cancels that one if this is cancelled. Returns this. */
-    public final NodeFuture<T> follow(CompletableFuture<T> source) {
-        Futures.propagateCancellation(this, source);
-        Futures.relay(source, this);
+    public final NodeFuture<T> follow(CompletableFuture<T> other) {
+        dependOn(other);
+        Futures.propagateCancellation(this, other);
+        Futures.relay(other, this);
         return this;
+    }
+
+    final void dependOn(Object other) {
+        if (other instanceof NodeFuture<?> future) {
+            source = future.source;
+        }
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new NodeFuture<>();
+        NodeFuture<U> derived = new NodeFuture<>();
+        derived.dependOn(this);
+        return derived;
     }
 
     @Override
@@ -61,81 +79,58 @@ public class NodeFuture<T> extends CompletableFuture<T> {
         }
     }
 
-    /** {@code allOf}, and a stage of another source that is combined with this one, need this conversion. */
-    @Override
-    public CompletableFuture<T> toCompletableFuture() {
-        Callback callback = callbackIfPending();
-        if (callback != null) {
-            callback.onConverted(this);
-        }
-        return this;
-    }
-
     @Override
     public T join() {
-        Callback waiting = beginWait();
-        try {
-            await(Long.MAX_VALUE);
-            return super.join();
-        } finally {
-            endWait(waiting, true);
-        }
+        await(Long.MAX_VALUE);
+        return super.join();
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        Callback waiting = beginWait();
-        try {
-            await(Long.MAX_VALUE);
-            return super.get();
-        } finally {
-            endWait(waiting, true);
-        }
+        await(Long.MAX_VALUE);
+        return super.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         long startNanos = System.nanoTime();
         long nanos = unit.toNanos(timeout);
-        Callback waiting = nanos > 0 ? beginWait() : null;
+        await(nanos);
+        return super.get(nanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Waits while the underlying call has not completed, but at most for that time or until an interrupt. Runs a
+     * completion that has stayed queued between two looks, and so only when all workers are blocked.
+     */
+    private void await(long nanos) {
+        long left = nanos;
+        QueuedCompletion queued = null;
+        for (long slice = MIN_SLICE_NANOS;
+                left > 0 && !isDone() && !Thread.currentThread().isInterrupted();
+                slice = Math.min(2 * slice, MAX_SLICE_NANOS)) {
+            QueuedCompletion call = source;
+            if (queued != null) {
+                queued.run();
+            } else if (call == null || call.isTaken()) {
+                awaitOnce(left);
+                return;
+            }
+            queued = call != null && call.isQueued() ? call : null;
+            long startNanos = System.nanoTime();
+            awaitOnce(Math.min(slice, left));
+            left -= System.nanoTime() - startNanos;
+        }
+    }
+
+    /** Waits until this future is done, at most for that time or until an interrupt, whose flag it leaves set. */
+    void awaitOnce(long nanos) {
         try {
-            await(nanos);
-            return super.get(nanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
-        } finally {
-            endWait(waiting, true);
-        }
-    }
-
-    /** Lets a subclass wait in its own way first, for at most that time. */
-    void await(long nanos) {}
-
-    /** Waits for this future by advancing the time of a simulation, whose only thread must not block afterwards. */
-    protected final void awaitSimulated(Runnable advanceTime) {
-        Callback callback = callbackIfPending();
-        if (callback != null) {
-            callback.worker.scheduler.limitNesting();
-        }
-        Callback waiting = beginWait();
-        try {
-            advanceTime.run();
-        } finally {
-            endWait(waiting, false);
-        }
-    }
-
-    private @Nullable Callback callbackIfPending() {
-        return isDone() ? null : Callback.current();
-    }
-
-    /** The callback that waits from now on; null if this thread is in none, or that waits already. */
-    private @Nullable Callback beginWait() {
-        Callback callback = callbackIfPending();
-        return callback != null && callback.worker.scheduler.beginWait(callback) ? callback : null;
-    }
-
-    private static void endWait(@Nullable Callback callback, boolean mayBlock) {
-        if (callback != null) {
-            callback.worker.scheduler.endWait(callback, mayBlock);
+            super.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | CancellationException | TimeoutException e) {
+            // The caller waits on, or gets that failure from the future.
         }
     }
 }

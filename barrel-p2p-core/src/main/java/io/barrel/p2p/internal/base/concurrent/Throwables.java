@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Throwables {
 
-    /** More causes and suppressed exceptions than this are taken for an endless chain. */
-    private static final int MAX_CHECKED = 1_000;
+    /** Causes and suppressed exceptions that nest deeper than this are taken for an endless chain. */
+    private static final int MAX_DEPTH = 1_000;
 
     private static final int MAX_COPIED = 20;
 
@@ -36,22 +36,22 @@ public final class Throwables {
     }
 
     private static boolean isPrintable(Throwable failure) {
-        return orElse(() -> check(failure, Collections.newSetFromMap(new IdentityHashMap<>())), false);
+        return orElse(() -> check(failure, Collections.newSetFromMap(new IdentityHashMap<>()), 0), false);
     }
 
     /** Calls what loggers and futures call. */
-    private static boolean check(@Nullable Throwable failure, Set<Throwable> seen) {
+    private static boolean check(@Nullable Throwable failure, Set<Throwable> seen, int depth) {
         if (failure == null || !seen.add(failure)) {
             return true;
         }
         String unusedMessage = failure.getMessage();
         String unusedLocalized = failure.getLocalizedMessage();
         List<StackTraceElement> unusedFrames = List.of(failure.getStackTrace());
-        boolean printable = failure.toString() != null && seen.size() <= MAX_CHECKED;
+        boolean printable = failure.toString() != null && depth < MAX_DEPTH;
         for (Throwable suppressed : failure.getSuppressed()) {
-            printable = printable && check(suppressed, seen);
+            printable = printable && check(suppressed, seen, depth + 1);
         }
-        return printable && check(failure.getCause(), seen);
+        return printable && check(failure.getCause(), seen, depth + 1);
     }
 
     private static Throwable substitute(Throwable failure, int causes) {

@@ -124,7 +124,7 @@ final class ProblemTable {
 
     synchronized void record(Problem.Key key, LongFunction<Problem> describe) {
         Entry entry = subjects(key.code()).get(key);
-        if (entry == null) {
+        if (entry == null && subjects(key.code()).size() < MAX_SUBJECTS) {
             entry = put(key, describe.apply(1));
         }
         if (entry != null) {

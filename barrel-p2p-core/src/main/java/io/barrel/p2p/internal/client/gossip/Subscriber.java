@@ -4,18 +4,16 @@ import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.gossip.Lagged;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
+import io.barrel.p2p.internal.base.concurrent.CallSite;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
-import io.barrel.p2p.internal.base.problem.Problem;
-import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +26,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * <p>The loop fills the queue, one {@code -gossip} thread at a time drains it, and any thread may close it. Its monitor
  * guards the queue and the task, and is not held while the listener is called.
  */
-final class Subscriber {
+final class Subscriber implements CallSite {
 
     /** Max calls in one task, before it yields to other subscribers. */
     private static final int SLICE = 64;
@@ -41,9 +39,6 @@ final class Subscriber {
 
     /** How long it is not logged again, in milliseconds. */
     static final long WARN_INTERVAL_MILLIS = 60_000;
-
-    /** How long one call may hold up later broadcasts before that is a problem, in milliseconds. */
-    private static final long BLOCKED_MILLIS = 5_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.gossip.Subscriber");
 
@@ -59,9 +54,6 @@ final class Subscriber {
     private long missed;
     private @Nullable Task task;
     private boolean closed;
-
-    /** When the current call began; the maximum if there is none. */
-    private volatile long callSince = Long.MAX_VALUE;
 
     /** When it may be logged again that broadcasts wait. */
     private long quietUntil = Long.MIN_VALUE;
@@ -294,33 +286,28 @@ final class Subscriber {
     }
 
     private void guarded(ApplicationCode.Action call) {
-        callSince = clock.getAsLong();
-        try {
-            ApplicationCode.run(
-                    call,
-                    failure -> log.atError()
-                            .setCause(failure)
-                            .addKeyValue("topic", topic)
-                            .log("A listener to {} failed", topic));
-        } finally {
-            callSince = Long.MAX_VALUE;
-        }
+        ApplicationCode.run(
+                this,
+                call,
+                failure -> log.atError()
+                        .setCause(failure)
+                        .addKeyValue("topic", topic)
+                        .log("A listener to {} failed", topic));
     }
 
-    /** The problem of a call that has held up another broadcast for long. A long call alone is none. */
-    Stream<Problem> blocked() {
-        long waitedMillis;
-        synchronized (this) {
-            Queued first = queue.peek();
-            waitedMillis = first == null ? 0 : clock.getAsLong() - Math.max(callSince, first.since());
-        }
-        return waitedMillis < BLOCKED_MILLIS
-                ? Stream.empty()
-                : Stream.of(ProblemCode.LISTENER_BLOCKED.warning(
-                        topic,
-                        "One call of the listener " + LogSafeText.of(listener.toString())
-                                + " has blocked later broadcasts to " + topic + " for " + waitedMillis / 1_000 + " s.",
-                        "Hand slow work, such as writing to a client, to another thread."));
+    @Override
+    public String subject() {
+        return topic;
+    }
+
+    @Override
+    public String description() {
+        return "the listener " + LogSafeText.of(listener.toString()) + " to the topic " + topic;
+    }
+
+    @Override
+    public synchronized Backlog backlog(boolean saturated) {
+        return Backlog.of(saturated || !queue.isEmpty());
     }
 
     private synchronized boolean isClosed() {

@@ -8,7 +8,6 @@ import io.barrel.p2p.gossip.GossipListener;
 import io.barrel.p2p.internal.base.memory.LruMap;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
-import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * The subscribers of each topic. Kept over restarts of the node, each of which has its own executor.
@@ -86,11 +84,6 @@ public final class Subscribers {
                 return subscribers.isEmpty() ? null : subscribers;
             });
         };
-    }
-
-    /** The problems of listeners that block. */
-    public Stream<Problem> blocked() {
-        return byTopic.values().stream().flatMap(List::stream).flatMap(Subscriber::blocked);
     }
 
     /** Queues a broadcast for each subscriber of its topic, unless it was delivered before. Never blocks. */

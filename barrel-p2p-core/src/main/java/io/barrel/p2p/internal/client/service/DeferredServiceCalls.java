@@ -196,7 +196,8 @@ final class DeferredServiceCalls {
             }
             long left = Math.max(1_000_000, deadlineNanos - nanos.getAsLong());
             follow(ApplicationCode.call(
-                    () -> Futures.of(call.apply(payload, Duration.ofNanos(left))), CompletableFuture::failedFuture));
+                    () -> call.apply(payload, Duration.ofNanos(left)).toCompletableFuture(),
+                    CompletableFuture::failedFuture));
         }
 
         /** Stages that depend on the result may block, and must not delay the calls after this one. */

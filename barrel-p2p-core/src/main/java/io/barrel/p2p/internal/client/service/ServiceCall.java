@@ -138,6 +138,16 @@ final class ServiceCall {
             }
             if (canRetry(failure)) {
                 retry();
+            } else if (failure instanceof CancellationException) {
+                // This call has cancelled the request to fail over, and its time has run out since.
+                String text = "The call of the service " + instance.service() + " on " + instance.node()
+                        + " failed: that node is suspected, and no time is left to try another; it may have been handled";
+                result.completeExceptionally(new MessagingException(
+                        MessagingFailure.TIMEOUT,
+                        instance.node(),
+                        ServiceNames.address(instance.service()),
+                        text,
+                        true));
             } else {
                 result.completeExceptionally(failure);
             }

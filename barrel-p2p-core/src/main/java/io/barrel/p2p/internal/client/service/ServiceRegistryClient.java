@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.client.service;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
@@ -313,7 +312,7 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
 
     private <T> CompletionStage<T> awaitable(CompletionStage<T> result) {
         ServicePort node = running.get().orElse(null);
-        return node == null ? result : node.awaitable(Futures.of(result));
+        return node == null ? result : node.awaitable(result.toCompletableFuture());
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail

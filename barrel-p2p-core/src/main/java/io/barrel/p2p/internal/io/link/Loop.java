@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.link;
 
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
 import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,6 +36,11 @@ public interface Loop extends Executor {
      */
     default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
         return future instanceof NodeFuture ? future : new NodeFuture<T>().follow(future);
+    }
+
+    /** How many callbacks may block at once. Under virtual time they nest on one stack, so it must be fewer. */
+    default int maxBlockedCallbacks() {
+        return CallbackScheduler.MAX_BLOCKED;
     }
 
     /** Whether this thread may wait for the loop. Under virtual time, only the one that advances it may. */

@@ -54,6 +54,9 @@ final class AddressSockets {
     /** Within this time the peer learns of a migration, and its packets in flight arrive. */
     private static final long DRAIN_SECONDS = 3;
 
+    /** Local on Linux, where no interface lists it, so that its packets come to the first socket. */
+    private static final String SPARE_LOOPBACK = "127.255.255.254";
+
     private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.AddressSockets");
@@ -307,6 +310,23 @@ final class AddressSockets {
             via.socket = lastSeen == null ? primary : lastSeen.socket;
         }
         return via != null && via.socket.isOpen() ? via.socket : primary;
+    }
+
+    /** The socket that has read a packet, given its sender as {@link #received} has returned it. */
+    Channel receiverOf(InetSocketAddress sender) {
+        return sender instanceof SocketBoundAddress named ? named.socket : primary;
+    }
+
+    /** An address at which this host reaches that very socket. */
+    InetSocketAddress addressOf(Channel socket) {
+        InetSocketAddress local = (InetSocketAddress) socket.localAddress();
+        if (!local.getAddress().isAnyLocalAddress()) {
+            return local;
+        }
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        return perAddress.containsKey(loopback)
+                ? new InetSocketAddress(SPARE_LOOPBACK, local.getPort())
+                : new InetSocketAddress(loopback, local.getPort());
     }
 
     /** Whether this host has lost the local address to which the connection to this peer is pinned. */

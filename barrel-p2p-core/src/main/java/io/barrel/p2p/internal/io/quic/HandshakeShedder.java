@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DatagramPacket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Applies a {@link HandshakeBacklog} to the node's sockets. On the loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a marker that cannot be sent is lost
@@ -15,8 +15,13 @@ final class HandshakeShedder {
     /** No QUIC packet or probe of a port has this size. */
     private static final int MARKER_BYTES = Long.BYTES;
 
+    private static final long MAX_MARKER_AGE_MILLIS = 60_000;
+
     private final HandshakeBacklog backlog = new HandshakeBacklog();
     private final ConnectionRegistry connections;
+
+    /** Masks the number in a marker, so that a datagram of another sender is unlikely to hold a recent one. */
+    private final long secret = ThreadLocalRandom.current().nextLong();
 
     HandshakeShedder(ConnectionRegistry connections) {
         this.connections = connections;
@@ -26,7 +31,11 @@ final class HandshakeShedder {
     boolean drops(DatagramPacket packet) {
         ByteBuf content = packet.content();
         if (content.readableBytes() == MARKER_BYTES) {
-            backlog.onMarker(content.readLong());
+            long number = content.readLong() ^ secret;
+            long now = connections.loop().now();
+            if (number <= now && number >= now - MAX_MARKER_AGE_MILLIS) {
+                backlog.onMarker(number);
+            }
             return true;
         }
         boolean shed = ConnectionDemux.isInitial(content)
@@ -38,11 +47,8 @@ final class HandshakeShedder {
     }
 
     private void sendMarker(long number, InetSocketAddress peer) {
-        Channel socket = connections.sockets().socketFor(peer);
-        InetSocketAddress local = (InetSocketAddress) socket.localAddress();
-        InetSocketAddress self = local.getAddress().isAnyLocalAddress()
-                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), local.getPort())
-                : local;
-        socket.writeAndFlush(new DatagramPacket(Unpooled.copyLong(number), self));
+        AddressSockets sockets = connections.sockets();
+        Channel socket = sockets.receiverOf(peer);
+        socket.writeAndFlush(new DatagramPacket(Unpooled.copyLong(number ^ secret), sockets.addressOf(socket)));
     }
 }

@@ -48,11 +48,22 @@ final class ClientSide {
      * @param parent the message of this exchange whose handler makes the call; null if there is none
      */
     void submit(PeerSession session, OutboundCall call, @Nullable Delivery parent, long now) {
-        Conversation conversation = session.clientConversations.computeIfAbsent(
-                call.address(), address -> new Conversation(session, address, true, ports.lanes(), ++epochs));
+        Conversation conversation = session.clientConversations.get(call.address());
+        if (conversation == null && session.clientConversations.makeRoomFor(call.address())) {
+            conversation = new Conversation(session, call.address(), true, ports.lanes(), ++epochs);
+            session.clientConversations.put(conversation);
+        }
         boolean isBatch = call.messageCount() > 1;
         Kind kind = call.wantsReply() ? Kind.REQUEST : isBatch ? Kind.CASTS : Kind.CAST;
         OutboundMessage item = new OutboundMessage(kind, 0, call, call.takePayload(), null, "", "");
+        if (conversation == null) {
+            item.releasePayload();
+            calls.reject(
+                    call,
+                    MessagingFailure.REJECTED,
+                    "this node already uses " + ConversationTable.MAX + " addresses of that node");
+            return;
+        }
         String full = conversation.overloadReason(item, config, ports.memory());
         if (isBatch && (full != null || !ports.acceptsBatches(session.node))) {
             // Some messages of the batch may still fit.
@@ -96,6 +107,7 @@ final class ClientSide {
             sender.send(conversation);
             return;
         }
+
         if (frame.kind().isNumbered() && conversation.receiveWindow.isNext(frame.number())) {
             conversation.receiveWindow.addConsumed(frame.payload().remaining());
             OutboundCall pending = conversation.outboundRequests.remove(frame.request());

@@ -209,8 +209,7 @@ public final class Exchange {
             ackingSender.refuse(session.node, lane, frame, MessagingFailure.UNREACHABLE, "that node is stopping");
             return null;
         }
-        boolean hasCapacity =
-                session.serverConversations.containsKey(frame.address()) || session.canAcceptConversation();
+        boolean hasCapacity = session.serverConversations.makeRoomFor(frame.address());
         if (frame.number() != 1 || !hasCapacity) {
             ackingSender.refuse(
                     session.node,
@@ -223,7 +222,7 @@ public final class Exchange {
             return null;
         }
         Conversation accepted = new Conversation(session, frame.address(), false, ports.lanes(), frame.epoch());
-        Conversation former = session.serverConversations.put(frame.address(), accepted);
+        Conversation former = session.serverConversations.put(accepted);
         if (former != null) {
             serverSide.close(former);
         }
@@ -318,7 +317,12 @@ public final class Exchange {
         session.connecting = false;
         clientSide.failAll(session, failure, detail);
         session.markUnreachable(now);
-        checkUnreachable();
+        if (session.incarnation == 0 && session.serverConversations.isEmpty()) {
+            // It was never linked, and may not exist.
+            sessions.remove(peer);
+        } else if (session.hasUndeliverableReplies()) {
+            checkUnreachable();
+        }
     }
 
     /** Discards replies to unreachable nodes, and schedules another check for those that are kept. */

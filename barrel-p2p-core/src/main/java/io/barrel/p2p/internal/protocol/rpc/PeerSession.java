@@ -2,17 +2,12 @@ package io.barrel.p2p.internal.protocol.rpc;
 
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.wire.NodeId;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The messaging state for one peer: its conversations, its link state and the memory it uses. */
 final class PeerSession {
-
-    /** Max addresses of this node that the peer may send messages to at the same time. */
-    static final int MAX_SERVER_CONVERSATIONS = 4_096;
 
     /** How long all replies are kept for a node that cannot be reached, in milliseconds: it may reach this one. */
     static final long UNREACHABLE_GRACE_MILLIS = 5_000;
@@ -23,10 +18,10 @@ final class PeerSession {
     final NodeId node;
 
     /** Conversations in which this node sends messages to addresses of the other. */
-    final Map<String, Conversation> clientConversations = new LinkedHashMap<>();
+    final ConversationTable clientConversations = new ConversationTable();
 
     /** Conversations in which the other sends messages to addresses of this node. */
-    final Map<String, Conversation> serverConversations = new LinkedHashMap<>();
+    final ConversationTable serverConversations = new ConversationTable();
 
     /** The conversations of both kinds that wait for a lane to become writable. */
     final LaneQueues queues = new LaneQueues();
@@ -99,11 +94,6 @@ final class PeerSession {
         return conversations().anyMatch(conversation -> conversation.sendWindow.hasUnacked());
     }
 
-    /** Whether the peer may begin another conversation. */
-    boolean canAcceptConversation() {
-        return serverConversations.size() < MAX_SERVER_CONVERSATIONS;
-    }
-
     void onLinked(long newIncarnation) {
         incarnation = newIncarnation;
         linked = true;
@@ -138,8 +128,8 @@ final class PeerSession {
     boolean removeIdle(long now) {
         Predicate<Conversation> expired =
                 conversation -> conversation.isIdle() && now - conversation.lastUsed > IDLE_RETENTION_MILLIS;
-        clientConversations.values().removeIf(expired);
-        serverConversations.values().removeIf(expired);
+        clientConversations.removeIf(expired);
+        serverConversations.removeIf(expired);
         // A handler may still be running for this peer. The memory of its message must be released if this node stops
         // first.
         return !linked && memory == 0 && clientConversations.isEmpty() && serverConversations.isEmpty();

@@ -123,6 +123,7 @@ final class ServerSide {
                 fail(conversation, next, MessagingFailure.REJECTED, NO_MEMORY);
                 queuedFailure = true;
             } else if (ports.hasHandler(conversation.address)) {
+                conversation.session.serverConversations.onHandled(conversation);
                 conversation.inProgress += next.messageCount();
                 context.emit(new ExchangeOutput.Deliver(next));
             } else {
@@ -157,6 +158,7 @@ final class ServerSide {
             if (first) {
                 conversation.inProgress++;
             }
+            conversation.session.serverConversations.onHandled(conversation);
             context.emit(outOfOrderOutput(conversation, next, first));
         }
     }
@@ -303,7 +305,7 @@ final class ServerSide {
     /** Closes all conversations that the peer began. */
     void closeAll(PeerSession session) {
         session.serverConversations.values().forEach(this::close);
-        session.serverConversations.clear();
+        session.serverConversations.removeIf(any -> true);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.runtime.delivery;
 
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.concurrent.CallSite;
-import io.barrel.p2p.internal.base.concurrent.Futures;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.HandlerRegistry;
@@ -79,7 +78,7 @@ final class HandlerInvoker {
     private @Nullable ExchangeInput respond(Delivery delivery, Message message, CompletionStage<ByteBuffer> result) {
         if (!message.wantsReply()) {
             if (result instanceof CompletableFuture<ByteBuffer> future
-                    && Futures.of(future).isCompletedExceptionally()) {
+                    && future.toCompletableFuture().isCompletedExceptionally()) {
                 result.handle((reply, failure) -> {
                     reportIfRefused(message, HandlerFailure.of(failure));
                     return reply;

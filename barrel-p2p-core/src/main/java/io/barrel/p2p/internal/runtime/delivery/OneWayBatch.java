@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.framing.PooledBuffer;
 import io.barrel.p2p.internal.protocol.rpc.Batch;
 import io.barrel.p2p.internal.protocol.rpc.BatchWriter;
@@ -57,9 +56,6 @@ final class OneWayBatch extends LoopTask {
 
     /** The index of the first message that is neither completed nor sent alone. */
     private int first;
-
-    /** Whether a callback has sent one of the messages. If not, the loop need not read them again. */
-    private boolean hasOwners;
 
     private int bytes;
 
@@ -146,7 +142,6 @@ final class OneWayBatch extends LoopTask {
             if (last.compareAndSet(latest, SEALED)) {
                 for (OneWayMessage cast = latest; cast != null; cast = cast.unlink()) {
                     all[cast.count - 1] = cast;
-                    hasOwners |= cast.owner != null;
                 }
                 sealed = all;
                 bytes = latest.bytes;
@@ -191,33 +186,21 @@ final class OneWayBatch extends LoopTask {
         markDone();
     }
 
-    /** Completes the next messages that the same callback, or none, may wait for. Returns their number. */
+    /** Completes the next messages, and returns their number. */
     private int completeChunk(OneWayMessage[] all, int from, Consumer<OneWayMessage> completion) {
-        Callback owner = hasOwners ? Callback.running(all[from].owner) : null;
-        int length = chunkLength(from, owner);
+        int length = Math.min(all.length - from, CompletionBatcher.BATCH);
         IntConsumer completions = index -> {
             if (index == 0) {
                 // Released first, so that the senders of these messages may send the next ones at once.
                 release(all, from, length);
             }
-            OneWayMessage cast = all[from + index];
-            cast.owner = null;
-            completion.accept(cast);
+            completion.accept(all[from + index]);
         };
         Runnable alone = () -> completions.accept(0);
         if (length > 1) {
-            completeOffLoop(length, completions, owner);
+            completeOffLoop(length, completions);
         } else if (all.length > 1 || !all[from].tryHandOff(alone)) {
-            completeOffLoop(alone, owner);
-        }
-        return length;
-    }
-
-    private int chunkLength(int from, @Nullable Callback owner) {
-        int max = Math.min(sealed.length - from, CompletionBatcher.BATCH);
-        int length = hasOwners ? 1 : max;
-        while (length < max && Callback.running(sealed[from + length].owner) == owner) {
-            length++;
+            completeOffLoop(alone);
         }
         return length;
     }
@@ -264,7 +247,7 @@ final class OneWayBatch extends LoopTask {
                 ByteBuffer payload = Objects.requireNonNull(Batch.next(run));
                 // If there is no memory for this call, its message and all later ones fail with this batch.
                 LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, sealed[first]);
-                sealed[first].owner = null;
+
                 first++;
                 requests.begin(alone);
             }

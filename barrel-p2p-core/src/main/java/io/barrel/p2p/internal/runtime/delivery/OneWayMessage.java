@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +15,6 @@ final class OneWayMessage extends HandoffFuture<ByteBuffer> {
 
     /** The total length of the payloads up to and including this message's. */
     final int bytes;
-
-    /** The callback that has sent it, until it is being completed; null if none has. */
-    @Nullable
-    Callback owner = Callback.current();
 
     /** The previous message of the batch, until the loop seals that. */
     private @Nullable OneWayMessage previous;

@@ -634,7 +634,10 @@ public final class NodeEngine
         shutdown.step(() -> durability.close(GRACE_MILLIS));
         shutdown.step(context.threads.sharedStore::shutdown);
         context.threads.shutdown(
-                shutdown, GRACE_MILLIS, context.capabilities::onGraceExpired, context.completions::finish);
+                shutdown,
+                GRACE_MILLIS,
+                context.capabilities::onGraceExpired,
+                () -> context.completions.finish(GRACE_MILLIS));
         shutdown.step(() -> context.events.close(GRACE_MILLIS));
         shutdown.step(context.data::close);
         shutdown.step(context.problems::endRun);

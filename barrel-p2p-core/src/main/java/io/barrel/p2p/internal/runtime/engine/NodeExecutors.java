@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -213,7 +214,7 @@ public final class NodeExecutors {
      * Shuts down all pools but those of events and the stores. Each step takes at most the grace period.
      *
      * @param graceExpired runs before callbacks are interrupted
-     * @param completeRest completes the futures that {@link #replies} has left
+     * @param completeRest lets the last completions begin on {@link #replies}
      */
     void shutdown(ShutdownSteps steps, long graceMillis, Runnable graceExpired, Runnable completeRest) {
         // Other nodes run the jobs again that do not end in time.
@@ -225,15 +226,24 @@ public final class NodeExecutors {
         steps.step(() -> ExecutorShutdown.close(nestedHandlers, graceMillis));
         steps.step(() -> ExecutorShutdown.close(handlers, graceMillis));
         steps.step(() -> ExecutorShutdown.close(internalHandlers, graceMillis));
-        steps.step(() -> ExecutorShutdown.close(replies, graceMillis));
         // A caller waits for each reply.
         steps.step(completeRest);
+        steps.step(() -> ExecutorShutdown.close(replies, graceMillis));
         steps.step(() -> ExecutorShutdown.close(announcement, graceMillis));
         steps.step(() -> ExecutorShutdown.close(discovery, graceMillis));
         // No peer waits for a policy any more.
         steps.step(() -> ExecutorShutdown.interrupt(admission));
         steps.step(() -> ExecutorShutdown.interrupt(problems));
         steps.step(() -> ExecutorShutdown.close(diskThread, graceMillis));
+    }
+
+    /** Not on the stopping thread, which a callback could block, unless no other thread runs any more. */
+    private void completeElsewhere(List<Runnable> completions) {
+        try {
+            replies.execute(() -> completions.forEach(Runnable::run));
+        } catch (RejectedExecutionException e) {
+            completions.forEach(Runnable::run);
+        }
     }
 
     /** All kinds of callbacks share one grace period; calls that outlast it are interrupted. */
@@ -251,8 +261,8 @@ public final class NodeExecutors {
         graceExpired.run();
         callbacks.forEach((kind, executor) -> {
             List<Runnable> notBegun = ExecutorShutdown.interrupt(executor);
-            if (kind == CallbackKind.COMPLETIONS) {
-                notBegun.forEach(Runnable::run);
+            if (kind == CallbackKind.COMPLETIONS && !notBegun.isEmpty()) {
+                completeElsewhere(notBegun);
             }
         });
     }

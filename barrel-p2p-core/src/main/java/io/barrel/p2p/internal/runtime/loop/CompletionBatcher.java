@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.loop;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
 import io.barrel.p2p.internal.io.link.Loop;
 import java.util.ArrayList;
@@ -26,12 +25,11 @@ public final class CompletionBatcher {
     /** The completions of the open batch. Each takes its index in that batch. */
     private List<@Nullable IntConsumer> pending = new ArrayList<>();
 
-    private @Nullable Callback pendingOwner;
     private int depth;
 
     /** Completes futures on that executor, which has {@link CallbackScheduler#MAX_THREADS} threads. */
     public CompletionBatcher(ExecutorService executor, Loop loop) {
-        this.scheduler = new CallbackScheduler(executor, loop::schedule);
+        this.scheduler = new CallbackScheduler(executor, loop::schedule, loop.maxBlockedCallbacks());
         this.loop = loop;
     }
 
@@ -48,29 +46,22 @@ public final class CompletionBatcher {
     }
 
     /**
-     * Runs a completion, at the end of the current batch at the latest. Any thread.
-     *
-     * @param owner the callback that has made its call. While that may wait, its completions share no batch with others
+     * Runs at most {@link #BATCH} completions by their indexes, at the end of the current batch at the latest. Any
+     * thread.
      */
-    void add(Runnable completion, @Nullable Callback owner) {
-        add(1, index -> completion.run(), owner);
-    }
-
-    /** As {@link #add(Runnable, Callback)}, for at most {@link #BATCH} completions by their indexes. */
-    void add(int size, IntConsumer completions, @Nullable Callback owner) {
-        Callback running = Callback.running(owner);
+    void add(int size, IntConsumer completions) {
         if (!loop.inLoop()) {
-            scheduler.execute(size, completions, running);
+            scheduler.execute(size, completions);
             return;
         }
-        if (running != pendingOwner || pending.size() + size > BATCH) {
+        if (pending.size() + size > BATCH) {
             flush();
         }
         if (pending.isEmpty() && (depth == 0 || size == BATCH)) {
-            scheduler.execute(size, completions, running);
+            scheduler.execute(size, completions);
             return;
         }
-        pendingOwner = running;
+
         int first = pending.size();
         IntConsumer shifted = index -> completions.accept(index - first);
         for (int i = 0; i < size; i++) {
@@ -88,14 +79,16 @@ public final class CompletionBatcher {
             // Removed as they run, so that a callback that waits retains no other's reply.
             scheduler.execute(
                     batch.size(),
-                    index -> Objects.requireNonNull(batch.set(index, null)).accept(index),
-                    pendingOwner);
-            pendingOwner = null;
+                    index -> Objects.requireNonNull(batch.set(index, null)).accept(index));
         }
     }
 
-    /** Runs the completions that are left on this thread. To be called after the executor's shutdown. */
-    public void finish() {
-        scheduler.finish();
+    /** As {@link CallbackScheduler#finish}. An interrupt ends the wait, and stays set. */
+    public void finish(long graceMillis) {
+        try {
+            scheduler.finish(graceMillis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

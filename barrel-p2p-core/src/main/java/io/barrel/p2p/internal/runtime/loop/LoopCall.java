@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.loop;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import java.util.concurrent.CompletableFuture;
@@ -23,9 +22,6 @@ public final class LoopCall<T> extends LoopTask {
     private final InFlightLimit limit;
     private final int size;
     private final HandoffFuture<T> future;
-
-    /** The callback that has made this call; null if none has. */
-    private final @Nullable Callback owner = Callback.current();
 
     private @Nullable Delivery handlerContext;
 
@@ -118,6 +114,7 @@ public final class LoopCall<T> extends LoopTask {
         this.size = size;
         this.handlerContext = HandlerContext.current();
         this.future = future;
+        future.beginCall();
     }
 
     /** A future that has failed, as that of a request. */
@@ -183,7 +180,7 @@ public final class LoopCall<T> extends LoopTask {
         if (task.isDirect()) {
             completion.run();
         } else if (!future.tryHandOff(completion)) {
-            completeOffLoop(completion, owner);
+            completeOffLoop(future.queue(completion));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.barrel.p2p.internal.runtime.loop;
 
-import io.barrel.p2p.internal.base.concurrent.Callback;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +42,13 @@ public abstract class LoopTask implements Runnable {
         return first;
     }
 
-    /** Completes a future on another thread, soon. The owner is the callback that has made the call. */
-    protected final void completeOffLoop(Runnable completion, @Nullable Callback owner) {
-        queue.completions().add(completion, owner);
+    /** Completes a future on another thread, soon.  */
+    protected final void completeOffLoop(Runnable completion) {
+        queue.completions().add(1, index -> completion.run());
     }
 
-    /** As {@link #completeOffLoop(Runnable, Callback)}, for so many futures by their indexes. */
-    protected final void completeOffLoop(int futures, IntConsumer completions, @Nullable Callback owner) {
-        queue.completions().add(futures, completions, owner);
+    /** As {@link #completeOffLoop(Runnable)}, for so many futures by their indexes. */
+    protected final void completeOffLoop(int futures, IntConsumer completions) {
+        queue.completions().add(futures, completions);
     }
 }

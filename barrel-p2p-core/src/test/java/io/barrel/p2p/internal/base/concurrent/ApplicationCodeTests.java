@@ -63,6 +63,16 @@ class ApplicationCodeTests {
     }
 
     @Test
+    void failureWithManySuppressedOnesIsPassedOnAsItIs() {
+        Throwable failure = new IllegalStateException("the import has failed");
+        for (int row = 0; row < 5_000; row++) {
+            failure.addSuppressed(new IllegalArgumentException("row " + row));
+        }
+
+        assertThat(Throwables.printable(failure).getClass()).isEqualTo(IllegalStateException.class);
+    }
+
+    @Test
     void flagOfACallersThreadStays() {
         interruptInACall();
 

@@ -150,6 +150,18 @@ class ServiceCallTests {
         assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
     }
 
+    @Test
+    void failoverAfterTheDeadlineIsATimeout() {
+        CompletableFuture<ByteBuffer> result = call(Duration.ZERO, 3, InstanceChoice.roundRobin(), true);
+
+        call.onSuspected(NodeId.of(messaging.nodes.get(0) + "@h"), Runnable::run);
+
+        assertThat(result.handle((reply, failure) -> failure).join())
+                .isInstanceOfSatisfying(
+                        MessagingException.class,
+                        failure -> assertThat(failure.failure()).isEqualTo(MessagingFailure.TIMEOUT));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"REMOTE_ERROR", "TOO_LARGE", "STOPPED"})
     void deterministicFailureIsNotRetried(MessagingFailure failure) {

@@ -58,6 +58,19 @@ class AddressSocketsTests {
     }
 
     @Test
+    void firstSocketIsReachedAlthoughLoopbackHasASocketOfItsOwn() throws IOException {
+        read();
+        try (DatagramSocket peer = new DatagramSocket()) {
+            peer.setSoTimeout(FEW_MILLIS);
+            InetSocketAddress first = onLoop(() -> sockets.addressOf(sockets.primary()));
+            peer.send(new java.net.DatagramPacket(new byte[1], 1, first));
+            await().until(() -> lastSender.getPort() == peer.getLocalPort());
+        }
+
+        assertThat(onLoop(() -> sockets.receiverOf(lastSender))).isSameAs(sockets.primary());
+    }
+
+    @Test
     void peerIsAnsweredFromElsewhereWhenTheAddressItDialledIsGone() throws IOException {
         host = Set.of(loopback(1), loopback(77));
         read();

@@ -39,6 +39,19 @@ class ExchangeTests {
     }
 
     @Test
+    void floodOfAddressesIsRefusedByTheSenderAndLocksNoOtherOut() {
+        List<OutboundCall> calls = numbered("nobody", 2 * ConversationTable.MAX).stream()
+                .map(address -> a.send(b, address, "x"))
+                .toList();
+
+        assertThat(a.outcome(calls.get(ConversationTable.MAX))).isEqualTo("REJECTED");
+        net.run(1_000);
+        OutboundCall later = a.request(b, "echo", "hello");
+        net.run(100);
+        assertThat(a.outcome(later)).isEqualTo("ok hello");
+    }
+
+    @Test
     void requestIsAnswered() {
         OutboundCall call = a.request(b, "echo", "hello");
         net.run(100);

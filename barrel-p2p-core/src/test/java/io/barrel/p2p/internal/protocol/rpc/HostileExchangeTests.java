@@ -159,7 +159,7 @@ class HostileExchangeTests {
 
     @Test
     void addressesOfOneCallerAreBounded() {
-        for (int i = 0; i <= PeerSession.MAX_SERVER_CONVERSATIONS; i++) {
+        for (int i = 0; i <= ConversationTable.MAX; i++) {
             sendFrame(Kind.CAST, "address" + i, 1, 1, 0, 0, 0);
         }
         assertThat(a.sent(Kind.REFUSED))

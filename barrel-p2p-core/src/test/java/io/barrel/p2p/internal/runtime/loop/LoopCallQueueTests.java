@@ -175,7 +175,7 @@ class LoopCallQueueTests {
         assertThat(response).isNotDone();
 
         loop.end();
-        completions.finish();
+        completions.finish(500);
 
         assertThat(response).isCompletedWithValue("yes");
     }

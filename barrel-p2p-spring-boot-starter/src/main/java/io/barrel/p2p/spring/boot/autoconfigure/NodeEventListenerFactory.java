@@ -90,8 +90,9 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
             if (!(event instanceof NodeApplicationEvent<?> carrier)) {
                 super.onApplicationEvent(event);
             } else if (carrier.markNotified(this)) {
-                ApplicationCode.run(
-                        () -> super.onApplicationEvent(event), failure -> logFailure(this, carrier, failure));
+                // A call of its own, also within the multicaster of an application.
+                ApplicationCode.multicast(() -> ApplicationCode.run(
+                        () -> super.onApplicationEvent(event), failure -> logFailure(this, carrier, failure)));
             }
         }
     }

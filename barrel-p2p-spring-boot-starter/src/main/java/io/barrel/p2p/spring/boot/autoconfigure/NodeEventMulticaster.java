@@ -6,7 +6,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
-/** Publishes node events in a context without auto-configuration. Each listener is called, even if another throws. */
+/** Publishes node events in place of Spring's default multicaster. Each listener is called, even if another throws. */
 final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
 
     /** Creates a multicaster for all listeners of a context, including those only created by their first event. */

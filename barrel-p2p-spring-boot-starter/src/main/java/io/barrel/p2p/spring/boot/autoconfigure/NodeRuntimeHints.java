@@ -2,7 +2,6 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.internal.runtime.QuicRuntime;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -24,7 +23,7 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
                 .registerPattern("io/barrel/p2p/internal/runtime/engine/version.properties")
                 .registerPattern("META-INF/spring/" + AutoConfiguration.class.getName() + ".imports");
         hints.resources().registerResource(CoreVersionCheck.STARTER_VERSION);
-        Multicasters.METHODS.forEach(method -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
+
         KnownProperties.configurations().forEach(type -> hints.reflection().registerType(type));
         BindableRuntimeHintsRegistrar.forTypes(KnownProperties.types()).registerHints(hints);
         hints.reflection()

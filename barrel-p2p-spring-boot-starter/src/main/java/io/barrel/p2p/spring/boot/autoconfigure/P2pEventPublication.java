@@ -5,7 +5,6 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.spring.boot.internal.support.ContextHierarchy;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +26,8 @@ final class P2pEventPublication
 
     private static final Logger logger = LoggerFactory.getLogger(P2pEventPublication.class);
 
+    private static final String MULTICASTER = AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME;
+
     private final BarrelP2p node;
     private final ApplicationContext context;
     private final NodeEventListenerFactory methods;
@@ -41,11 +42,10 @@ final class P2pEventPublication
     /** Subscribes when all listeners are known. The interface makes Spring create it even when beans are lazy. */
     @Override
     public void afterSingletonsInstantiated() {
-        ApplicationEventMulticaster multicaster = context.getBean(
-                AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME, ApplicationEventMulticaster.class);
+
         boolean hasNode = context.getBeanNamesForType(BarrelP2p.class).length > 0;
         ApplicationContext parent = hasNode ? context.getParent() : null;
-        subscription = node.subscribe(NodeEvent.class, event -> publish(event, multicaster, parent));
+        subscription = node.subscribe(NodeEvent.class, event -> publish(event, parent));
     }
 
     /** Called when a context has started. A child without auto-configuration gets events from here. */
@@ -67,30 +67,35 @@ final class P2pEventPublication
         return context.getBeanFactory().getBeanNamesForType(type, true, false).length > 0;
     }
 
-    private void publish(
-            NodeEvent event, ApplicationEventMulticaster multicaster, @Nullable ApplicationContext parent) {
+    private void publish(NodeEvent event, @Nullable ApplicationContext parent) {
         NodeApplicationEvent<NodeEvent> carrier = new NodeApplicationEvent<>(context, event);
-        Consumer<Throwable> log = failure -> logger.atError()
-                .setCause(failure)
-                .addKeyValue("eventText", event)
-                .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
-        ApplicationCode.run(() -> Multicasters.multicast(multicaster, carrier, log), failure -> {
-            log.accept(failure);
-            ApplicationCode.multicast(() -> methods.invokeRemaining(carrier));
-        });
-        publishToAncestors(carrier, parent);
+        if (!publishToEachListener(carrier, context)) {
+            ApplicationEventMulticaster multicaster = context.getBean(MULTICASTER, ApplicationEventMulticaster.class);
+            ApplicationCode.run(() -> multicaster.multicastEvent(carrier, carrier.getResolvableType()), failure -> {
+                logger.atError()
+                        .setCause(failure)
+                        .addKeyValue("eventText", event)
+                        .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
+                methods.invokeRemaining(carrier);
+            });
+        }
+        ApplicationContext ancestor = parent;
+        while (ancestor != null && publishToEachListener(carrier, ancestor)) {
+            ancestor = ancestor.getParent();
+        }
+        if (ancestor != null) {
+            ancestor.publishEvent(carrier);
+        }
     }
 
-    /** Publishes in a parent and in all contexts above it. Contexts with their own event multicaster use that. */
-    private static void publishToAncestors(NodeApplicationEvent<?> event, @Nullable ApplicationContext parent) {
-        if (parent instanceof AbstractApplicationContext plain
-                && !plain.containsBeanDefinition(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)) {
+    /** Returns false, and does nothing, if the application has given the context a multicaster of its own. */
+    private static boolean publishToEachListener(NodeApplicationEvent<?> event, ApplicationContext context) {
+        if (context instanceof AbstractApplicationContext plain && !plain.containsBeanDefinition(MULTICASTER)) {
             ApplicationCode.multicast(
                     () -> NodeEventMulticaster.of(plain).multicastEvent(event, event.getResolvableType()));
-            publishToAncestors(event, plain.getParent());
-        } else if (parent != null) {
-            ApplicationCode.multicast(() -> parent.publishEvent(event));
+            return true;
         }
+        return false;
     }
 
     @Override

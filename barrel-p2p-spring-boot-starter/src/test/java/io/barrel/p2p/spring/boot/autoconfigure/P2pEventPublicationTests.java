@@ -125,6 +125,31 @@ class P2pEventPublicationTests {
     }
 
     @Test
+    void listenerKeepsItsInterruptFlagWithAMulticasterOfTheApplication() {
+        List<Boolean> kept = new CopyOnWriteArrayList<>();
+        ApplicationExecutor events = new ApplicationExecutor(Executors.newSingleThreadExecutor(), 1);
+        Runnable publish = () -> mock.publish(new PeerDown(MockNode.ACTIVE, DownReason.GRACEFUL));
+
+        runner.withBean(
+                        MULTICASTER,
+                        ApplicationEventMulticaster.class,
+                        () -> new SimpleApplicationEventMulticaster() {})
+                .run(context -> {
+                    context.addApplicationListener(ApplicationListener.forPayload(event -> {
+                        Thread.currentThread().interrupt();
+                        // As when a broadcast serializes its payload.
+                        ApplicationCode.run(() -> {}, failure -> {});
+                        kept.add(Thread.interrupted());
+                    }));
+                    events.submit(() -> ApplicationCode.run(publish::run, failure -> {}))
+                            .get();
+                });
+        events.shutdown();
+
+        assertThat(kept).containsExactly(true);
+    }
+
+    @Test
     void listenersOfOtherEventsThrowAsUsual() {
         runner.withBean(ThrowingOnText.class)
                 .run(context -> assertThatIllegalStateException()

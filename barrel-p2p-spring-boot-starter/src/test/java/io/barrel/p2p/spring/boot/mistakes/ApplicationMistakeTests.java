@@ -1,18 +1,28 @@
 package io.barrel.p2p.spring.boot.mistakes;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
+import io.barrel.p2p.internal.base.concurrent.NodeFuture;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +68,68 @@ class ApplicationMistakeTests {
             closePair();
             throw e;
         }
+    }
+
+    @Test
+    @SuppressWarnings("DistinctVarargsChecker") // each call returns another future
+    void callbacksMayWaitInAllOf() {
+        Pair shared = pair();
+        // As a service interface with CompletableFuture returns them: the callback converts none.
+        Supplier<CompletableFuture<?>> call = () -> (CompletableFuture<?>) OtherFeatures.echo(shared.host, shared.peer);
+
+        shared.awaitSuccess(
+                "all callbacks",
+                CallbackScripts.chain(
+                        shared,
+                        8,
+                        () -> CompletableFuture.allOf(call.get(), call.get()).join()));
+    }
+
+    @Test
+    void manyCallbacksMayJoinOneFuture() {
+        Pair shared = pair();
+        CompletableFuture<String> rate = new CompletableFuture<>();
+        AtomicInteger waiting = new AtomicInteger();
+        CompletableFuture<?> all = CallbackScripts.chain(shared, 300, () -> {
+            waiting.incrementAndGet();
+            rate.join();
+        });
+        shared.await("the callbacks wait").until(() -> waiting.get() >= CallbackScheduler.MAX_BLOCKED);
+
+        OtherFeatures.echo(shared.host, shared.peer).thenAccept(rate::complete);
+
+        shared.awaitSuccess("all callbacks", all);
+    }
+
+    @Test
+    void timeoutEndsAWaitWhileAllOtherCallbacksBlock() {
+        Pair shared = pair();
+        Semaphore query = new Semaphore(0);
+        AtomicInteger timedOut = new AtomicInteger();
+        CompletableFuture<?> all = CallbackScripts.chain(shared, 20, () -> {
+            assertThatExceptionOfType(TimeoutException.class)
+                    .isThrownBy(() -> new NodeFuture<>().get(100, TimeUnit.MILLISECONDS));
+            timedOut.incrementAndGet();
+            query.acquireUninterruptibly();
+        });
+
+        shared.await("each wait has timed out").until(() -> timedOut.get() == 20);
+        query.release(20);
+        shared.awaitSuccess("all callbacks", all);
+    }
+
+    @Test
+    void callbacksThatNeverReturnDoNotHoldTheShutdown() {
+        Pair shared = pair();
+        Semaphore never = new Semaphore(0);
+        CompletableFuture<?> all = CallbackScripts.chain(shared, 300, never::acquireUninterruptibly);
+        try {
+            CompletableFuture<?> stopped = Trial.inBackground(this::closePair);
+            Awaitility.await().until(stopped::isDone);
+        } finally {
+            never.release(300);
+        }
+        Awaitility.await().until(all::isDone);
     }
 
     /** Shares the pauses of a slow place. If that fails, each mistake is also made alone, to show which is to blame. */

@@ -2,18 +2,23 @@ package io.barrel.p2p.spring.boot.mistakes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
 import io.barrel.p2p.map.ReplicatedMap;
+import io.barrel.testsupport.node.PatientNodes;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Has callbacks called that are chained to the futures of the node. */
 final class CallbackScripts {
 
-    /** So many repeat the mistake. That takes all four threads, and puts several callbacks into one batch. */
+    /** So many repeat the mistake. That takes more than four threads, and puts several callbacks into one batch. */
     private static final int CALLBACKS = 32;
 
     private CallbackScripts() {}
@@ -27,11 +32,31 @@ final class CallbackScripts {
         chainTo(trial, () -> map.put("key", "value"));
     }
 
+    /** Chains a callback to each of so many requests, which are answered together afterwards. */
+    static CompletableFuture<?> chain(Pair pair, int count, Runnable callback) {
+        CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
+        String address = "held-" + UUID.randomUUID();
+        pair.peer.node().messaging().handle(address, message -> reply.thenApply(ByteBuffer::duplicate));
+        CompletableFuture<?>[] stages = Stream.generate(() -> pair.host
+                        .node()
+                        .messaging()
+                        .request(pair.peerName, address, ByteBuffer.allocate(0), PatientNodes.TIMEOUT)
+                        .handle((value, failure) -> {
+                            callback.run();
+                            return null;
+                        })
+                        .toCompletableFuture())
+                .limit(count)
+                .toArray(CompletableFuture<?>[]::new);
+        reply.complete(ByteBuffer.allocate(0));
+        return CompletableFuture.allOf(stages);
+    }
+
     private static void chainTo(Trial trial, Supplier<CompletionStage<?>> call) {
         List<CompletableFuture<Void>> stages = new ArrayList<>();
         stages.add(chainInTime(trial, call, true));
         trial.awaitFirstCall();
-        while (stages.size() < CALLBACKS) {
+        while (stages.size() < (trial.mistake == Mistake.HANG ? CallbackScheduler.MAX_BLOCKED : CALLBACKS)) {
             stages.add(chainInTime(trial, call, true));
         }
         trial.proceed("callback:replies");

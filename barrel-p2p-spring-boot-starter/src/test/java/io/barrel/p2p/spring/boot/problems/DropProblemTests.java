@@ -71,7 +71,7 @@ class DropProblemTests extends ProblemRows {
         cluster.join(a.bean(P2pTemplate.class).publish("news", "second"));
 
         assertThat(begins("warning", "news")).contains("Forwarder.forward of bean");
-        endsAfter("Hand slow work", () -> {
+        endsAfter("move slow work", () -> {
             forwarder.read.countDown();
             assertThat(forwarder.sent.await(1, TimeUnit.MINUTES)).isTrue();
         });

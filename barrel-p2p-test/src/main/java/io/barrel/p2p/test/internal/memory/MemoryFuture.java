@@ -48,7 +48,7 @@ final class MemoryFuture<T> extends NodeFuture<T> {
         if (isDone() || !time.isOwnerThread()) {
             return super.get(timeout, unit);
         }
-        awaitSimulated(() -> time.advanceUntil(this::isDone, Duration.ofMillis(unit.toMillis(timeout))));
+        time.advanceUntil(this::isDone, Duration.ofMillis(unit.toMillis(timeout)));
         return super.get(0, unit);
     }
 
@@ -56,7 +56,7 @@ final class MemoryFuture<T> extends NodeFuture<T> {
         if (isDone() || !time.isOwnerThread()) {
             return;
         }
-        awaitSimulated(() -> time.advanceUntil(this::isDone, MAX_WAIT));
+        time.advanceUntil(this::isDone, MAX_WAIT);
         if (!isDone()) {
             throw new IllegalStateException("An in-memory node did not complete a future within " + MAX_WAIT.toHours()
                     + " hour of virtual time. It may depend on another thread, or on the"

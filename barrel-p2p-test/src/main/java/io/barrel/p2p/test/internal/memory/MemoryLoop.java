@@ -45,6 +45,11 @@ final class MemoryLoop implements Loop {
     }
 
     @Override
+    public int maxBlockedCallbacks() {
+        return 32;
+    }
+
+    @Override
     public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
         return MemoryFuture.of(future, process.time());
     }
