@@ -47,6 +47,19 @@ class DeletedDirectoryTests extends BackupsTest {
     }
 
     @Test
+    void storeThatIsWrittenAgainKeepsItsOwner() throws IOException {
+        BarrelP2p node = ready(start("a"));
+        done(map(node).put("before", "v"));
+        Path owner = base.resolve("a/store/owner");
+        String recorded = Files.readString(owner);
+
+        Files.move(owner.getParent(), base.resolve("deleted"));
+        map(node).put("after", "v");
+
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(owner).hasContent(recorded));
+    }
+
+    @Test
     @Tag("long")
     void idleNodeFailsAndLeavesAnEmptiedDirectoryEmpty() throws IOException {
         BarrelP2p node = ready(start("a"));

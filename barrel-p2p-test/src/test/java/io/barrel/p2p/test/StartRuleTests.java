@@ -210,7 +210,7 @@ class StartRuleTests {
             cluster.advance(TIMEOUT.minusSeconds(1));
             assertWaiting(0);
             awaitStarted(PROMPTLY, 0);
-            assertThat(log.warnings()).anyMatch(line -> line.contains("waited in vain for n2@test"));
+            assertThat(log.warnings()).anyMatch(line -> line.contains("waited in vain for the nodes n2@test"));
         }
 
         restart(0);

@@ -18,7 +18,6 @@ public final class MembershipClient implements Membership {
     private final Views none;
     private final int defaultPort;
     private final NotRunning notRunning;
-    private volatile boolean wasAskedToJoin;
 
     /**
      * The overlay of the node that currently runs.
@@ -44,17 +43,17 @@ public final class MembershipClient implements Membership {
 
     @Override
     public CompletionStage<Views> join(String contact) {
+        running.get().ifPresent(MembershipPort::expectJoinAtNextStart);
+        return joinOnce(contact);
+    }
+
+    /** As {@link #join}, for an operator, whose call the next start does not expect again. */
+    public CompletionStage<Views> joinOnce(String contact) {
         ContactSpec to = ContactSpec.parse(contact, defaultPort);
-        wasAskedToJoin = true;
         return running.get()
                 .map(node -> node.join(to))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException(notRunning.warnAndMessage("join " + contact))));
-    }
-
-    /** Whether {@link #join} has ever been called. */
-    public boolean wasAskedToJoin() {
-        return wasAskedToJoin;
     }
 
     @Override

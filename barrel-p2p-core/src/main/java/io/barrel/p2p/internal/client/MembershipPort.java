@@ -14,6 +14,9 @@ public interface MembershipPort {
     /** As {@link Membership#join}. */
     CompletionStage<Views> join(ContactSpec contact);
 
+    /** The application joins by itself, and so is likely to do that after its next start too. */
+    void expectJoinAtNextStart();
+
     /** As {@link Membership#leave}. */
     CompletionStage<Views> leave();
 }

@@ -71,6 +71,10 @@ final class JoinMachine {
         return registry.listsUnreachable();
     }
 
+    boolean isOnlyRegisteredNode() {
+        return registry.state() == RegistryState.NONE;
+    }
+
     boolean servesFromTables() {
         return status == JoinStatus.UNVERIFIED;
     }

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.state.eviction.EvictionPorts;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells from the overlay, the roster and the registry whether evictions reach this node. On the loop. */
@@ -70,7 +71,22 @@ final class Reachability {
             return !isStopping && join.knowsUnreachableNode();
         }
         int others = roster.view().count(MemberStatus.ALIVE) - (hasDeparted ? 0 : 1);
-        return others > 0 || (silent != null && !hasDeparted) || join.isRefused() || join.knowsUnreachableNode();
+        return others > 0 || isIsolated() || join.isRefused() || join.knowsUnreachableNode();
+    }
+
+    /** A registry without a fresh row proves that no other node runs. */
+    private boolean isIsolated() {
+        NodeId last = silent;
+        return last != null
+                && !hasDeparted
+                && !join.isOnlyRegisteredNode()
+                && (!hasOtherScope(last) || hasLostMemberOfScope());
+    }
+
+    private boolean hasLostMemberOfScope() {
+        return Stream.of(MemberStatus.SUSPECT, MemberStatus.DEAD)
+                .flatMap(status -> roster.view().withStatus(status).stream())
+                .anyMatch(member -> !hasOtherScope(member.node()));
     }
 
     private boolean hasOtherScope(NodeId member) {

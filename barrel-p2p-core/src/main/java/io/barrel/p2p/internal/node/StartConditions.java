@@ -8,11 +8,16 @@ import java.util.function.Supplier;
  * What a node knows at its start, for the {@link StartRule}.
  *
  * @param recorded what its data directory says about its members; empty if it says nothing
+ * @param joinedManually whether the application called {@code Membership.join} in the node's last run
  * @param usesReadyName whether {@link ReadyPods} will arrive
  * @param dataUse may change while the node starts
  */
 public record StartConditions(
-        Optional<LastMembers> recorded, Exemption exemption, boolean usesReadyName, Supplier<DataUse> dataUse) {
+        Optional<LastMembers> recorded,
+        boolean joinedManually,
+        Exemption exemption,
+        boolean usesReadyName,
+        Supplier<DataUse> dataUse) {
 
     /** How far the configuration exempts a node from the rule. */
     public enum Exemption {

@@ -40,6 +40,9 @@ final class StartMachine implements StartPort {
     /** Of the time between two reviews, at most this much counts as waiting: the node may have been paused. */
     private static final long MAX_GAP_MILLIS = 10_000;
 
+    /** How long the application gets to call {@code join} again. A first read of a map waits longer. */
+    private static final long JOIN_CALL_MILLIS = 8_000;
+
     private static final int MAX_FAILED_DIALS = 16;
 
     private final MachineContext context;
@@ -84,7 +87,7 @@ final class StartMachine implements StartPort {
         this.latest = conditions.recorded().orElse(LastMembers.UNKNOWN);
         this.wasInService = latest.at() != 0;
         this.pods = conditions.usesReadyName() ? ReadyPods.UNKNOWN : null;
-        this.status = new StartStatus(null, false, false, config.forceStart(), hadMembers());
+        this.status = new StartStatus(null, false, false, config.forceStart(), expectsDials(), false);
     }
 
     /** Any thread. */
@@ -99,7 +102,8 @@ final class StartMachine implements StartPort {
             startedAt = context.now;
             reviewedAt = context.now;
             isEmpty = conditions.recorded().isEmpty() && all(view -> !view.hasData() || !view.hasLineage());
-            hasServedWithoutEntries = wasInService && all(view -> !view.hasData() && view.entries() == 0);
+            hasServedWithoutEntries =
+                    conditions.recorded().isPresent() && all(view -> !view.hasData() && view.entries() == 0);
             // A clock that was ahead must not make this record the latest for ever.
             latest = new LastMembers(Math.min(latest.at(), wallMillis.getAsLong()), latest.names());
             review();
@@ -205,7 +209,10 @@ final class StartMachine implements StartPort {
         isTentative &= pods == null || !(pods.listsSelf() && pods.hasUnreachedReadyPod());
         // A node without data that does not wait needs no exit, and must not take one for the others.
         boolean hasExit = usesData() || pods != null;
-        boolean timedOut = hasExit && Duration.ofMillis(waitedMillis).compareTo(config.bootstrapTimeout()) >= 0;
+        boolean needsJoin = conditions.joinedManually() && seeds != null && !seeds.hasOthers() && !seeds.listsSelf();
+        boolean timedOut = hasExit
+                && (Duration.ofMillis(waitedMillis).compareTo(config.bootstrapTimeout()) >= 0
+                        || (needsJoin && waitedMillis >= JOIN_CALL_MILLIS));
         setWait(isExcused || isTentative ? null : rule.decide(timedOut).orElse(null));
         boolean hasPassed = wait == null
                 && all(SyncView::hasBeenSynchronized)
@@ -221,7 +228,8 @@ final class StartMachine implements StartPort {
                 hasPassed,
                 isInService,
                 config.forceStart(),
-                !isInService && hadMembers() && !hadPeers);
+                !isInService && expectsDials(),
+                needsJoin && wait != null && wait.reason().concernsData());
         context.join.onStartReviewed(config.forceStart() || rule.outlastsRefusals(), context.now);
     }
 
@@ -273,6 +281,10 @@ final class StartMachine implements StartPort {
         if (isHeldKind() || pods != null) {
             context.effects.storage().onBootstrapTimeout(given);
         }
+    }
+
+    private boolean expectsDials() {
+        return hadMembers() && !hadPeers && !conditions.joinedManually();
     }
 
     private boolean hadMembers() {

@@ -70,7 +70,7 @@ record StartRule(
         } else if (!seeds.hasOthers() && !failedDials.isEmpty()) {
             return waitFor(Reason.FAILED_DIALS, failedDials);
         } else if (!seeds.hasOthers() && expectsDials) {
-            return waitFor(Reason.MEMBERS, List.of("that have dialled it"));
+            return waitFor(Reason.MEMBERS, List.of("(their names are not on record)"));
         }
         Collection<String> silent = pods == null ? seeds.silent() : pods.unreached();
         if (!silent.isEmpty() && !hasRecord && !(isEmpty && seeds.isFirst())) {

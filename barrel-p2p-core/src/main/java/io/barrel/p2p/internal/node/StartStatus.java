@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param isInService whether it has passed for good, so that it ends the waits of other nodes
  * @param isForced whether it starts even if its seed nodes refuse it
  * @param expectsDials whether its last run had members, and none has come yet
+ * @param expectsJoin whether it waits for members that only a call of {@code Membership.join} can find
  */
 public record StartStatus(
-        @Nullable StartWait awaited, boolean hasPassed, boolean isInService, boolean isForced, boolean expectsDials) {
+        @Nullable StartWait awaited,
+        boolean hasPassed,
+        boolean isInService,
+        boolean isForced,
+        boolean expectsDials,
+        boolean expectsJoin) {
 
     /** The status of a node that is stopped, or has just started. */
-    public static final StartStatus STARTING = new StartStatus(null, false, false, false, false);
+    public static final StartStatus STARTING = new StartStatus(null, false, false, false, false, false);
 }

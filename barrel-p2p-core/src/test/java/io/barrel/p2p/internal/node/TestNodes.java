@@ -90,7 +90,8 @@ final class TestNodes {
                 random,
                 random,
                 new NodeMemory(Long.MAX_VALUE, Long.MAX_VALUE),
-                new StartConditions(Optional.empty(), StartConditions.Exemption.FROM_RULE, false, () -> DataUse.USED));
+                new StartConditions(
+                        Optional.empty(), false, StartConditions.Exemption.FROM_RULE, false, () -> DataUse.USED));
         return new NodeMachine(settings, ports, RecordingDriver.create(outputs));
     }
 

@@ -31,6 +31,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Implements {@link Evictions} and {@link EvictionBus}, across restarts of the node.
@@ -54,6 +56,9 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     /** The address at which a node that has left requests others to forward an eviction. */
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "evict";
+
+    /** Beyond so many evictions before the first start, the other nodes clear the cache instead. */
+    private static final int MAX_EARLY = 10_000;
 
     private static final GroupNames NAMES = new GroupNames("", "a cache", MAX_NAME);
 
@@ -68,6 +73,11 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     /** The caches with an eviction that the node did not take, because it was stopped or overloaded. */
     private final Set<String> unsent = ConcurrentHashMap.newKeySet();
+
+    /** What the caches have published before the first start. Guarded by itself. */
+    private final List<Eviction> early = new ArrayList<>();
+
+    private volatile boolean hasStarted;
 
     private final AtomicBoolean resending = new AtomicBoolean();
     private final LongAdder sentCount = new LongAdder();
@@ -148,7 +158,33 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // what cannot be sent now is sent later
     public void publish(List<Eviction> evictions) {
-        send(evictions);
+        if (!deferUntilStart(evictions)) {
+            send(evictions);
+        }
+    }
+
+    /** An application may fill its caches while it starts, which must not clear those of the other nodes. */
+    private boolean deferUntilStart(List<Eviction> evictions) {
+        if (hasStarted || running.get().isPresent()) {
+            return false;
+        }
+        synchronized (early) {
+            return !hasStarted && early.size() < MAX_EARLY && early.addAll(evictions);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // what cannot be sent now is sent later
+    private void sendEarly() {
+        List<Eviction> deferred;
+        synchronized (early) {
+            hasStarted = true;
+            deferred = List.copyOf(early);
+            early.clear();
+        }
+        deferred.stream()
+                .collect(Collectors.groupingBy(Eviction::cache))
+                .values()
+                .forEach(this::send);
     }
 
     private CompletionStage<Void> send(List<Eviction> evictions) {
@@ -272,6 +308,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
                 onMissed();
             }
         }
+        sendEarly();
         clearUnsent();
     }
 

@@ -7,6 +7,7 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +50,11 @@ public record DataOwner(String clusterName, long cookieTags) {
             packed |= tags.get(i) << (i * TAG_BITS);
         }
         return new DataOwner(clusterName, packed);
+    }
+
+    /** Whether the directory of a store has a record. */
+    public static boolean isRecordedIn(Path directory) {
+        return Files.exists(directory.resolve(FILE));
     }
 
     private static List<Cookie> accepted(AuthConfig auth) {

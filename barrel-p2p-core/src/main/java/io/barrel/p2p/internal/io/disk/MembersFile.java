@@ -36,6 +36,7 @@ public record MembersFile(DataDirectory data) {
 
     private static final String NAMES = "node.served";
     private static final String MARKER = "node.joined";
+    private static final String MANUAL_JOIN = "node.manual-join";
     private static final String HEADER = "barrel-p2p members 1";
     private static final String AT = "at ";
     private static final String INCARNATION = "incarnation ";
@@ -112,6 +113,28 @@ public record MembersFile(DataDirectory data) {
             }
         } catch (IOException e) {
             warn(e);
+        }
+    }
+
+    /** Records that the application has called {@code Membership.join}. */
+    public void markManualJoin() {
+        Path file = data.path().resolve(MANUAL_JOIN);
+        try {
+            if (Files.notExists(file)) {
+                new SecureFiles().write(file, new byte[0]);
+            }
+        } catch (IOException e) {
+            warn(e);
+        }
+    }
+
+    /** Whether the last run has {@linkplain #markManualJoin recorded} such a call. Deletes that record. */
+    public boolean takeManualJoin() {
+        try {
+            return Files.deleteIfExists(data.path().resolve(MANUAL_JOIN));
+        } catch (IOException e) {
+            warn(e);
+            return false;
         }
     }
 

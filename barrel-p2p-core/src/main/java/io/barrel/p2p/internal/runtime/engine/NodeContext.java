@@ -104,6 +104,7 @@ public final class NodeContext {
     final NodeExecutors threads;
     final EventDispatcher events;
     final CompletionBatcher completions;
+    private final boolean joinedManually;
     final LoopCallQueue requests;
 
     /**
@@ -141,6 +142,7 @@ public final class NodeContext {
             checkAgainstDatabase(node, random);
             directoryOwner.claim(tableOwner);
             MembersFile members = new MembersFile(data);
+            this.joinedManually = members.takeManualJoin();
             // A node whose store was damaged is not the one that has all data.
             this.lastMembers = members.read(node)
                     .filter(last ->
@@ -226,7 +228,11 @@ public final class NodeContext {
             exemption = Exemption.NONE;
         }
         return new StartConditions(
-                lastMembers, exemption, shared.options(ReadyName.class).isPresent(), shared.dataUse::get);
+                lastMembers,
+                joinedManually,
+                exemption,
+                shared.options(ReadyName.class).isPresent(),
+                shared.dataUse::get);
     }
 
     /** The database if the node has one, and otherwise its disk. */

@@ -17,6 +17,7 @@ import io.barrel.p2p.internal.client.gossip.GossipPort;
 import io.barrel.p2p.internal.client.lease.LeasePort;
 import io.barrel.p2p.internal.client.lock.LockPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
+import io.barrel.p2p.internal.io.disk.MembersFile;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
@@ -573,6 +574,13 @@ public final class NodeEngine
     @Override
     public CompletionStage<Views> join(ContactSpec contact) {
         return joinLeave.join(contact);
+    }
+
+    @Override
+    public void expectJoinAtNextStart() { // A call that only undoes a leave is not repeated.
+        if (info().state() != NodeState.LEFT) {
+            Tasks.executeOrDrop(context.threads.disk, new MembersFile(context.data)::markManualJoin);
+        }
     }
 
     /** Leaves the overlay and withdraws the endpoint that discovery published. */

@@ -135,7 +135,7 @@ final class SyncLog {
     void onBootstrapTimeout(StartWait given) {
         line(Level.WARN)
                 .log(
-                        "This node has waited in vain for {}, and starts the cluster with {}. Without volumes or a database,"
+                        "This node has waited in vain for the nodes {}, and starts the cluster with {}. Without volumes or a database,"
                                 + " the maps, reminders and jobs that only those nodes have are lost when they are replaced",
                         given.whom(),
                         durableStates.get().counts());

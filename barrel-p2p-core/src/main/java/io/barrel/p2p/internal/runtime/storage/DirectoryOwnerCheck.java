@@ -14,6 +14,7 @@ import io.barrel.p2p.internal.protocol.replica.Lineages;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -39,8 +40,6 @@ public final class DirectoryOwnerCheck {
 
     /** The former owner while this node waits for a member; otherwise null. */
     private volatile @Nullable DataOwner foreign;
-
-    private volatile boolean awaitsFirstWrite;
 
     /**
      * Reads the owner of the data directory, and changes nothing.
@@ -87,18 +86,16 @@ public final class DirectoryOwnerCheck {
                 disk.replaceMetadata(entry -> Lineages.withNewOrigin(entry, self.id()));
             }
             // The store's directory is made with the first entry.
-            awaitsFirstWrite = disk.isEmpty() && !Files.exists(storeDirectory);
-            if (!awaitsFirstWrite) {
+            if (!disk.isEmpty() || Files.exists(storeDirectory)) {
                 self.write(storeDirectory);
             }
         }
     }
 
-    /** Precedes each write of the store, on its thread. */
+    /** Precedes each write of the store, on its thread. The store may be new, or may have been deleted. */
     public void beforeWrite() {
-        if (awaitsFirstWrite) {
-            rule.self().write(storeDirectory);
-            awaitsFirstWrite = false;
+        if (rule.isEnabled() && !DataOwner.isRecordedIn(storeDirectory)) {
+            Objects.requireNonNullElse(foreign, rule.self()).write(storeDirectory);
         }
     }
 

@@ -4,6 +4,7 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.internal.client.MembershipClient;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -31,7 +32,11 @@ final class MembershipContributor implements EndpointContributor {
 
     private ViewsDescriptor join(String contact) {
         return whileRunning(
-                node, () -> ViewsDescriptor.of(await(node.membership().join(contact))));
+                node,
+                () -> ViewsDescriptor.of(await(
+                        node.membership() instanceof MembershipClient client
+                                ? client.joinOnce(contact)
+                                : node.membership().join(contact))));
     }
 
     private ViewsDescriptor leave() {

@@ -8,6 +8,7 @@ import io.barrel.p2p.spring.boot.internal.local.LocalState;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
@@ -29,6 +30,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The evictions of caches, whichever cache manager the application has. */
 @Configuration(proxyBeanMethods = false)
@@ -42,8 +44,14 @@ public final class CacheConfiguration {
     }
 
     @Bean
-    P2pCaches p2pCaches(BarrelP2p node, ApplicationContext context, CacheOptions options, CacheSettings settings) {
-        return new P2pCaches(node.evictions(), node.problems(), context, options.enabled(), settings);
+    P2pCaches p2pCaches(
+            ObjectProvider<BarrelP2p> node, ApplicationContext context, CacheOptions options, CacheSettings settings) {
+        return new P2pCaches(SingletonSupplier.of(node::getObject), context, options.enabled(), settings);
+    }
+
+    @Bean
+    SmartInitializingSingleton p2pCachesAttachment(P2pCaches caches) {
+        return caches::attach;
     }
 
     @Bean(destroyMethod = "")

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.cache;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -39,6 +40,12 @@ class CacheStore {
     /** Whether {@link Cache#get(Object)} loads a value that is missing. */
     boolean isLoading() {
         return false;
+    }
+
+    /** The value that the store is loading without blocking, or begins to load; null if there is none. */
+    @Nullable
+    CompletableFuture<?> loadAsync(Object key) {
+        return null;
     }
 
     /** Whether each value is known to expire some time after it was written, or at a time of its own. */

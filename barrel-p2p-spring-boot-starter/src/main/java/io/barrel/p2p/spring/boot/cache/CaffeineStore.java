@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueWrapper;
@@ -44,6 +45,12 @@ final class CaffeineStore extends CacheStore {
     @Override
     boolean isLoading() {
         return loading;
+    }
+
+    @Override
+    @Nullable
+    CompletableFuture<?> loadAsync(Object key) {
+        return async != null && loading ? cache.retrieve(key) : null;
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -57,11 +60,24 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
     @SuppressWarnings("ReferenceEquality") // compared by identity
     public void onApplicationEvent(ContextRefreshedEvent event) {
         if (event.getApplicationContext() == context && enabled) {
-            for (LocalManager local : find()) {
-                caches.problems()
-                        .raise(ProblemCode.EVICTIONS_LOCAL.warning(local.cacheManager(), cause(local), fix(local)));
+            List<Problem> found = find().stream()
+                    .map(local -> ProblemCode.EVICTIONS_LOCAL.warning(local.cacheManager(), cause(local), fix(local)))
+                    .toList();
+            if (WrappingPostProcessor.isIsolatedTest(context.getBeanFactory())
+                    && found.stream().allMatch(problem -> isInHeap(problem.subject()))) {
+                // Outside the test they are wrapped, so they matter only if another node joins this one.
+                Roster roster = caches.node().roster();
+                caches.problems().check(() -> roster.count(MemberStatus.ALIVE) > 1 ? found.stream() : Stream.empty());
+            } else {
+                found.forEach(caches.problems()::raise);
             }
         }
+    }
+
+    private boolean isInHeap(@Nullable String bean) {
+        return bean != null
+                && context.containsBean(bean)
+                && HeapManagers.includes(context.getBean(bean, CacheManager.class));
     }
 
     private static String cause(LocalManager local) {

@@ -125,6 +125,10 @@ final class P2pCache implements CacheHandle {
 
     @Override
     public @Nullable CompletableFuture<?> retrieve(Object key) {
+        CompletableFuture<?> loading = cache.letStoreLoadAsync(key);
+        if (loading != null) {
+            return loading;
+        }
         ValueWrapper value = cache.get(key);
         if (value == null) {
             missed(key, cache.startOfRead(), null);

@@ -1,9 +1,11 @@
 package io.barrel.p2p.spring.boot.cache;
 
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.internal.base.problem.Problems;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.cache.CacheManager;
@@ -16,21 +18,15 @@ import org.springframework.context.ApplicationContext;
  */
 public final class P2pCaches {
 
-    private final Evictions evictions;
-    private final Problems problems;
+    private final Supplier<BarrelP2p> node;
+    private final DeferredEvictionBus bus = new DeferredEvictionBus();
     private final ApplicationContext context;
     private final boolean enabled;
     private final CacheSettings settings;
     private final List<NodeCaches> managers = new CopyOnWriteArrayList<>();
 
-    P2pCaches(
-            Evictions evictions,
-            Problems problems,
-            ApplicationContext context,
-            boolean enabled,
-            CacheSettings settings) {
-        this.evictions = evictions;
-        this.problems = problems;
+    P2pCaches(Supplier<BarrelP2p> node, ApplicationContext context, boolean enabled, CacheSettings settings) {
+        this.node = node;
         this.context = context;
         this.enabled = enabled;
         this.settings = settings;
@@ -41,7 +37,8 @@ public final class P2pCaches {
      * {@code SimpleCacheManager} or one of Ehcache. Return the result from the {@code @Bean} method, and use the caches
      * only through it: other nodes cannot evict values that bypass it. {@code barrel.p2p.cache.wrap} does this for
      * cache manager beans, and keeps their types. A cache is cleared as often as its {@code expire-after-write} in
-     * {@code barrel.p2p.cache.caches} says. The default is ten minutes, unless it is a Caffeine cache whose values expire.
+     * {@code barrel.p2p.cache.caches} says. The default is ten minutes, unless it is a Caffeine cache whose values
+     * expire.
      *
      * @param local fully configured; it keeps its settings. Caches of providers other than Caffeine and
      *     {@code ConcurrentMapCache} are cleared when they are first used, because they may have missed evictions
@@ -71,19 +68,28 @@ public final class P2pCaches {
 
     SharedCaches newSharedCaches() {
         return new SharedCaches(
-                evictions,
-                problems,
+                bus,
+                new CacheWarnings(this::problems),
                 () -> context.getBeanProvider(CacheKeyWriter.class)
                         .orderedStream()
                         .toList());
     }
 
+    /** All singletons exist, so the caches may depend on the node. */
+    void attach() {
+        bus.attach(SharedCaches.busOf(evictions()));
+    }
+
+    BarrelP2p node() {
+        return node.get();
+    }
+
     Evictions evictions() {
-        return evictions;
+        return node().evictions();
     }
 
     Problems problems() {
-        return problems;
+        return node().problems();
     }
 
     ApplicationContext context() {

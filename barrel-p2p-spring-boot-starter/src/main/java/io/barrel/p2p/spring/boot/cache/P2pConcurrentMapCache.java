@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.core.serializer.support.SerializationDelegate;
 
 /** A {@link P2pCache} of the type that programs cast the caches of Spring's simple manager to. Any thread. */
 final class P2pConcurrentMapCache extends ConcurrentMapCache implements CacheHandle {
@@ -12,7 +13,11 @@ final class P2pConcurrentMapCache extends ConcurrentMapCache implements CacheHan
     private final P2pCache handle;
 
     P2pConcurrentMapCache(P2pCache handle, ConcurrentMapCache local) {
-        super(local.getName(), local.getNativeCache(), local.isAllowNullValues());
+        super(
+                local.getName(),
+                local.getNativeCache(),
+                local.isAllowNullValues(),
+                local.isStoreByValue() ? new SerializationDelegate(null) : null);
         this.handle = handle;
     }
 

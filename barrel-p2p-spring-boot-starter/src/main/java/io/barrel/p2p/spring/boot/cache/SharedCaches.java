@@ -50,18 +50,22 @@ final class SharedCaches implements AutoCloseable {
 
     /** Without the beans of a node, problems are only logged. */
     SharedCaches(Evictions evictions, Supplier<List<CacheKeyWriter>> writers) {
-        this(evictions, new Problems(System::currentTimeMillis), writers);
+        this(busOf(evictions), new CacheWarnings(new Problems(System::currentTimeMillis)), writers);
     }
 
-    SharedCaches(Evictions evictions, Problems problems, Supplier<List<CacheKeyWriter>> writers) {
-        this.warnings = new CacheWarnings(problems);
-        this.bus = evictions instanceof EvictionBus own ? own : new PlainEvictionBus(evictions);
+    SharedCaches(EvictionBus bus, CacheWarnings warnings, Supplier<List<CacheKeyWriter>> writers) {
+        this.warnings = warnings;
+        this.bus = bus;
         this.all = new TransactionalCache(new SharedCache(
                 EvictionBus.ALL_CACHES, this::publishClearAll, bus, new CacheKeys(writers, warnings), warnings));
         this.subscription = bus.subscribe(
                 bus instanceof PlainEvictionBus
                         ? this::onEviction
                         : eviction -> ApplicationCode.multicast(() -> onEviction(eviction)));
+    }
+
+    static EvictionBus busOf(Evictions evictions) {
+        return evictions instanceof EvictionBus own ? own : new PlainEvictionBus(evictions);
     }
 
     EvictionBus bus() {

@@ -119,6 +119,22 @@ final class TransactionalCache {
         return value;
     }
 
+    /** As {@link CacheStore#loadAsync}, for a key without a value. A transaction that must not share it gets null. */
+    @Nullable
+    CompletableFuture<?> letStoreLoadAsync(Object key) {
+        if (!shared.store().isLoading() || isPrivate(key) || shared.peek(key) != null) {
+            return null;
+        }
+        long since = startOfRead();
+        CompletableFuture<?> loading = shared.store().loadAsync(key);
+        return loading == null
+                ? null
+                : loading.thenApply(value -> {
+                    shared.confirm(key, value instanceof ValueWrapper wrapper ? wrapper.get() : value, since);
+                    return value;
+                });
+    }
+
     /** As {@link InFlightLoads#loadAsync}. */
     CompletableFuture<@Nullable ValueWrapper> getAsync(
             Object key, Supplier<CompletableFuture<@Nullable ValueWrapper>> loader) {

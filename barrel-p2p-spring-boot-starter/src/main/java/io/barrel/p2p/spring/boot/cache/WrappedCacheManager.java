@@ -82,6 +82,12 @@ final class WrappedCacheManager implements NodeCaches, DisposableBean {
         return cache.shared().store().newHandle(cache);
     }
 
+    /** The local manager has removed a cache, whose values must not be retained here. */
+    void onRemoved(String name) {
+        caches.remove(name);
+        shared.remove(name);
+    }
+
     /** The local manager may have replaced a cache. */
     @SuppressWarnings("ReferenceEquality") // compared by identity
     private static boolean isStoreOf(TransactionalCache cache, Cache found) {

@@ -95,12 +95,18 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
         return proxy.getProxy(beans.getBeanClassLoader());
     }
 
+    /** Whether this is a Spring test whose node joins no cluster. It may spy on caches, or look into them. */
+    static boolean isIsolatedTest(ConfigurableListableBeanFactory beans) {
+        return beans.containsBeanDefinition("p2pIsolatedNode");
+    }
+
     /** A native image cannot create the proxy. A manager whose problem is acknowledged is meant to be local. */
     private boolean wrapsByDefault(String name, CacheManager manager) {
         List<String> acknowledged = Binder.get(environment)
                 .bind(P2pProperties.PREFIX + ".problems.acknowledged", Bindable.listOf(String.class))
                 .orElseGet(List::of);
         return !NativeDetector.inNativeImage()
+                && !isIsolatedTest(beans)
                 && !ProblemCode.EVICTIONS_LOCAL.acknowledgedBy(acknowledged).test(name)
                 && HeapManagers.includes(manager);
     }
@@ -118,9 +124,17 @@ final class WrappingPostProcessor implements BeanPostProcessor, BeanFactoryAware
             }
             Method method = ClassUtils.getMethodIfAvailable(
                     api, call.getMethod().getName(), call.getMethod().getParameterTypes());
-            return method == null
-                    ? call.proceed()
-                    : AopUtils.invokeJoinpointUsingReflection(wrapper, method, call.getArguments());
+            if (method != null) {
+                return AopUtils.invokeJoinpointUsingReflection(wrapper, method, call.getArguments());
+            }
+            Object result = call.proceed();
+            if (wrapper instanceof WrappedCacheManager manager
+                    && call.getMethod().getName().equals("removeCache")
+                    && call.getArguments().length == 1
+                    && call.getArguments()[0] instanceof String name) {
+                manager.onRemoved(name);
+            }
+            return result;
         });
         return proxy;
     }

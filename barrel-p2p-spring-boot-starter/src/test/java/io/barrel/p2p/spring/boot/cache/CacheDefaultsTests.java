@@ -6,16 +6,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -26,6 +33,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Which managers are wrapped unasked, and how long values stay that nobody evicts. */
 @Tag("long")
@@ -53,6 +61,40 @@ class CacheDefaultsTests {
             assertThat(own.getCache("prices"))
                     .isExactlyInstanceOf(prices(context).getClass().getSuperclass());
             assertThat(context.getBean(LocalCacheManagers.class).find()).isEmpty();
+        });
+    }
+
+    @Test
+    void nodeMayNeedABeanThatUsesTheCacheManager() {
+        new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(P2pAutoConfiguration.class, P2pCapabilitiesAutoConfiguration.class))
+                .withBean(CacheManager.class, ConcurrentMapCacheManager::new)
+                .withInitializer(context -> ((GenericApplicationContext) context).registerBean(BarrelP2p.class, () -> {
+                    prices(context).evict("apple");
+                    return app.mock.node;
+                }))
+                .run(context -> {
+                    assertThat(app.evictions.sentKeys).containsExactly(KeyHash.of("apple"));
+                    app.assertEvictionsCross(prices(context));
+                });
+    }
+
+    @Test
+    void asynchronousLoaderDoesNotBlockAndItsValueCanBeEvicted() {
+        CompletableFuture<Object> price = new CompletableFuture<>();
+        CaffeineCacheManager own = new CaffeineCacheManager();
+        own.setAsyncCacheLoader((key, executor) -> price);
+        own.setAsyncCacheMode(true);
+        runner.withInitializer(manager(context -> own)).run(context -> {
+            CompletableFuture<?> loading = prices(context).retrieve("apple");
+            assertThat(loading).isNotDone();
+            price.complete(1);
+            assertThat(loading).isCompleted();
+
+            app.evictions.receive(new Eviction("prices", KeyHash.of("apple")));
+            assertThat(((CaffeineCache) prices(context)).getNativeCache().asMap())
+                    .isEmpty();
         });
     }
 

@@ -26,7 +26,7 @@ final class LinkedEvictions implements Evictions, EvictionBus {
     final List<Eviction> published = new CopyOnWriteArrayList<>();
 
     /** The time of the node, in milliseconds. */
-    long now;
+    long now = System.currentTimeMillis();
 
     private LinkedEvictions(List<LinkedEvictions> nodes) {
         this.nodes = nodes;

@@ -1,8 +1,9 @@
 package io.barrel.p2p.spring.boot.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.internal.client.MembershipClient;
+import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
 import java.nio.file.Path;
@@ -13,8 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -47,27 +46,32 @@ class JoinAtStartupTests {
     }
 
     @Test
-    void listenerThatJoinsIsCalledAtOnceAndTrafficWaitsForTheData() {
+    void listenerThatJoinsIsCalledSoonAlthoughARunnerReads() {
         ApplicationListener<ApplicationReadyEvent> joins = new ApplicationListener<>() {
             @Override
             public void onApplicationEvent(ApplicationReadyEvent event) {
                 event.getApplicationContext().getBean(Membership.class).join(member.address());
             }
         };
-        joiner.beans(context -> context.addApplicationListener(joins));
+        joiner.beans(context -> {
+            context.addApplicationListener(joins);
+            context.registerBean(
+                    ApplicationRunner.class,
+                    () -> arguments -> context.getBean(ReplicatedMaps.class)
+                            .map("prices", MapFormat.TEXT, MapFormat.TEXT)
+                            .get("tea"));
+        });
 
         assertThat(restartAfter(() -> {})).isLessThan(MINUTE);
-        ApplicationAvailability availability = joiner.bean(ApplicationAvailability.class);
-        assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
 
         cluster.advance(MINUTE);
-        await().until(() -> availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+
         assertThat(joiner.map("prices").get("tea")).contains("3");
     }
 
     @Test
     void nodeThatAnOperatorHasJoinedWaitsForItsMembers() {
-        assertThat(restartAfter(() -> joiner.bean(Membership.class).join(member.address())))
+        assertThat(restartAfter(() -> ((MembershipClient) joiner.node().membership()).joinOnce(member.address())))
                 .isGreaterThan(MINUTE);
     }
 

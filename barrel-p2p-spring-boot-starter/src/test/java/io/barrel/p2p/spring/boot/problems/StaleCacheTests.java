@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -143,6 +146,30 @@ class StaleCacheTests {
     }
 
     @Test
+    void warmUpOfAStartingNodeKeepsTheEqualValuesOfTheOthers() {
+        Instance first = add("a").sources(Caching.class, WarmUp.class).start();
+        Instance second = add("b").sources(Caching.class, WarmUp.class).start();
+        cluster.advance(SETTLE);
+
+        assertThat(List.of(first, second))
+                .allSatisfy(instance -> assertThat(title(instance)).isEqualTo("warm"));
+    }
+
+    @Test
+    void lastNodeCachesAgainOnceTheTablesListNoOther() {
+        VirtualDatabase database = cluster.newDatabase();
+        Instance last = add("a").database(database).start();
+        Instance lost = add("b").database(database).start();
+        cluster.advance(SETTLE);
+        lost.host.pause();
+        cluster.advance(SETTLE);
+        row.set("new");
+
+        assertCachesAgain(last);
+        lost.host.resume();
+    }
+
+    @Test
     void rollingUpdateWithADatabaseClearsNothing() {
         VirtualDatabase database = cluster.newDatabase();
         Instance stays = add("a").database(database).start();
@@ -189,6 +216,13 @@ class StaleCacheTests {
 
     @EnableCaching
     static class Caching {}
+
+    static class WarmUp {
+
+        WarmUp(CacheManager caches) {
+            Objects.requireNonNull(caches.getCache("titles")).put(7L, "warm");
+        }
+    }
 
     static class Titles {
 

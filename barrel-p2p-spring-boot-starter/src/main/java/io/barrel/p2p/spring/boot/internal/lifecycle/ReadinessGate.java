@@ -49,7 +49,6 @@ public final class ReadinessGate implements DisposableBean {
     private final Readiness application;
     private final ConfigurableApplicationContext ownerContext;
     private final @Nullable SharedStoreConfig database;
-    private final ExpectedJoin expectedJoin;
     private final AtomicBoolean watching = new AtomicBoolean();
     private final JoinableThreads watcher = JoinableThreads.daemons("barrel-p2p-readiness");
     private volatile boolean usesState;
@@ -66,7 +65,6 @@ public final class ReadinessGate implements DisposableBean {
         this.application = application;
         this.ownerContext = ownerContext;
         this.database = database;
-        this.expectedJoin = new ExpectedJoin(node);
         readiness.requireSynchronization(() -> usesState(ownerContext));
         if (!application.isAccepting() && node.schedules() instanceof SchedulesClient jobs) {
             jobs.onApplicationStarting();
@@ -93,27 +91,26 @@ public final class ReadinessGate implements DisposableBean {
         return new ReplicatedStateDetector(context).isCertain() ? DataUse.USED : DataUse.POSSIBLE;
     }
 
-    /** Returns when the node is synchronized, and these lazy beans have been created. */
+    /** Returns when the node is synchronized or only a runner can join it, and these lazy beans have been created. */
     void beforeRunners(ConfigurableApplicationContext context, List<String> lazyBeans) {
         if (!lazyBeans.isEmpty()) {
             usesState = true;
         }
-        synchronize(context);
+        synchronize(context, true);
         lazyBeans.forEach(context::getBean);
     }
 
     /** Returns when the node is synchronized and its search has ended. A refusal or a conflict holds the readiness. */
     void beforeReady(ConfigurableApplicationContext context) {
-        synchronize(context);
+        synchronize(context, false);
         if (context.equals(ownerContext)
-                && (lacksData() || awaitSearch().isBlocked() || awaitNames().isPresent())) {
+                && (awaitSearch().isBlocked() || awaitNames().isPresent())) {
             application.hold();
         }
     }
 
     /** Lets jobs run, which a runner may have paused. If the readiness is held, polls for when to release it. */
     void afterReady() {
-        expectedJoin.onStarted();
         if (node.schedules() instanceof SchedulesClient jobs) {
             jobs.onApplicationStarted();
         }
@@ -129,24 +126,17 @@ public final class ReadinessGate implements DisposableBean {
         watcher.join(10 * STEP.toMillis());
     }
 
-    private void synchronize(ConfigurableApplicationContext context) {
+    private void synchronize(ConfigurableApplicationContext context, boolean mayJoinLater) {
         if (awaitRestart().isEmpty()) {
             return;
         }
         if (!node.synchronization().status().hasBeenSynchronized() && usesState(context)) {
-            awaitSynchronization(context);
+            awaitSynchronization(context, mayJoinLater);
         }
         new ReplicatedStateDetector(context).users().forEach(ReplicatedStateUser::catchUp);
     }
 
-    /** Whether the start has gone on without the cluster's data, for the sake of an {@link ExpectedJoin}. */
-    private boolean lacksData() {
-        return usesState
-                && node.node().isPresent()
-                && !node.synchronization().status().hasBeenSynchronized();
-    }
-
-    private void awaitSynchronization(ConfigurableApplicationContext context) {
+    private void awaitSynchronization(ConfigurableApplicationContext context, boolean mayJoinLater) {
         Duration nextError = Duration.ZERO;
         for (Duration waited = STEP; ; waited = waited.plus(STEP)) {
             step(context);
@@ -154,7 +144,8 @@ public final class ReadinessGate implements DisposableBean {
                     .orElseThrow(() -> new IllegalStateException(
                             "The node stopped before it had the cluster's maps, reminders and jobs"));
             SyncStatus sync = node.synchronization().status();
-            if (sync.hasBeenSynchronized() || expectedJoin.isPending()) {
+            if (sync.hasBeenSynchronized()
+                    || (mayJoinLater && node.startStatus().expectsJoin())) {
                 return;
             }
             Optional<String> obstacle = sync.problem().or(() -> obstacle(info));
@@ -207,8 +198,7 @@ public final class ReadinessGate implements DisposableBean {
         while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
             JoinStatus status = node.joinStatus();
-            boolean isPending =
-                    lacksData() || status.isPending() || node.nameCheck().isPending();
+            boolean isPending = status.isPending() || node.nameCheck().isPending();
             Optional<String> conflict = node.nameCheck().obstacle();
             if (!isPending && !status.isBlocked() && conflict.isEmpty()) {
                 joinLog.atInfo().log(

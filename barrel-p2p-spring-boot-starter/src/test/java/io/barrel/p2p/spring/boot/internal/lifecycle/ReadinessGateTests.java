@@ -120,7 +120,7 @@ class ReadinessGateTests {
     @Test
     void memberThatIsAwaitedIsNamedWithTheWayOut(CapturedOutput output) {
         StartWait wait = new StartWait(StartWait.Reason.MEMBERS, "b@h");
-        given(mock.node.startStatus()).willReturn(new StartStatus(wait, false, false, false, false));
+        given(mock.node.startStatus()).willReturn(new StartStatus(wait, false, false, false, false, false));
         at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
 
         run(User.class);

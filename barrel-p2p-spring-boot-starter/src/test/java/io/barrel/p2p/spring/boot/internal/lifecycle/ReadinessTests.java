@@ -28,13 +28,13 @@ class ReadinessTests {
     void nodeThatHasGivenUpWaitsAgainIfAnOldPodBecomesReadyFirst() {
         MockNode mock = MockNode.in(NodeState.ALONE);
         doReturn(Optional.of(mock(ReadyPodMonitor.class))).when(mock.node).readyPods();
-        given(mock.node.startStatus()).willReturn(new StartStatus(null, true, false, false, false));
+        given(mock.node.startStatus()).willReturn(new StartStatus(null, true, false, false, false, false));
         NodeReadiness readiness = new NodeReadiness(mock.node, application, 1, true);
         mock.problems.poll();
         assertThat(readiness.reasons()).isEmpty();
 
         StartWait wait = new StartWait(StartWait.Reason.READY_POD, "10.0.0.2");
-        given(mock.node.startStatus()).willReturn(new StartStatus(wait, false, false, false, false));
+        given(mock.node.startStatus()).willReturn(new StartStatus(wait, false, false, false, false, false));
         mock.problems.poll();
 
         assertThat(readiness.reasons()).singleElement().asString().contains("has not got their data");
