@@ -332,6 +332,8 @@ final class PinDirectory {
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, pattern)) {
             stream.forEach(path -> names.add(path.getFileName().toString()));
         }
+        // No node's name begins with a dot. Such files come from editors, or from archives that were made on macOS.
+        names.removeIf(name -> name.startsWith("."));
         return names;
     }
 

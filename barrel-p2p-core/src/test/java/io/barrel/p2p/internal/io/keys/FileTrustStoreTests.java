@@ -369,6 +369,17 @@ class FileTrustStoreTests {
     }
 
     @Test
+    void aHiddenFileIsNoPinAndIsLeftAlone() throws IOException {
+        Pin pin = open(0).pin(ORDERS, key(1), Pin.Source.TOFU);
+        Path attributes = Files.write(trusted.resolve("._orders@host-1.pub"), new byte[4096]);
+        Path copy = Files.write(trusted.resolve(".billing@host-2.pub"), key(2).bytes());
+
+        assertThat(open(5).pins()).containsExactly(pin);
+        assertThat(attributes).exists();
+        assertThat(copy).exists();
+    }
+
+    @Test
     void aFileReplacedByHandIsAnOperatorsPin() throws IOException {
         open(0).pin(ORDERS, key(1), Pin.Source.TOFU);
         Files.write(trusted.resolve("orders@host-1.pub"), key(2).bytes());
