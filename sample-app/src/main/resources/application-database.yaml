@@ -7,6 +7,7 @@ barrel:
     # Not the directory of application.yaml. This backend has no contacts here.
     discovery:
       backends: static
+      dir: ""
 
 spring:
   autoconfigure:

@@ -88,6 +88,7 @@ class SimultaneousStartIT {
                 argument,
                 "--barrel.p2p.advertise-address=127.0.0.1",
                 "--barrel.p2p.discovery.backends=static",
+                "--barrel.p2p.discovery.dir=",
                 "--barrel.p2p.link.idle-timeout=5s");
     }
 

@@ -9,6 +9,7 @@ import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.springframework.beans.factory.ListableBeanFactory;
 
@@ -37,6 +38,21 @@ final class DiscoverySelection {
             selected.addAll(named(names.get(i), "discovery.backends[" + i + "]", properties));
         }
         return selected;
+    }
+
+    /** The backend of a property such as {@code discovery.dir}, if that has a value and the backend is not listed. */
+    static Optional<String> unlistedBackendOf(String property, DiscoveryProperties properties) {
+        DiscoveryProperties.Static fixed = properties.staticContacts();
+        Optional<String> backend = switch (property) {
+            case "discovery.static.contacts" ->
+                fixed.contacts().stream().findAny().map(any -> "static");
+            case "discovery.static.file" -> Optional.ofNullable(fixed.file()).map(any -> "static");
+            case "discovery.dir" -> Optional.ofNullable(properties.dir()).map(any -> "file");
+            case "discovery.dns.names" ->
+                properties.dns().names().stream().findAny().map(any -> "dns");
+            default -> Optional.empty();
+        };
+        return backend.filter(name -> !properties.backends().contains(name));
     }
 
     private List<DiscoveryBackend> named(String name, String property, DiscoveryProperties properties) {

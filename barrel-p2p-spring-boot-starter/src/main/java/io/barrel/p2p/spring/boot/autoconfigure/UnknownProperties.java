@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -45,7 +46,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Reports the keys that were meant for {@code barrel.p2p} and have no effect, and stops the start if one was meant to
- * guard access. A post-processor only so that it exists before any bean can fail.
+ * guard access. A post-processor, so that it exists before any bean can fail.
  */
 @SuppressWarnings("NullAway.Init") // Spring calls the setters first
 final class UnknownProperties
@@ -75,6 +76,7 @@ final class UnknownProperties
     private final Set<String> checked = new HashSet<>();
     private ListableBeanFactory beans;
     private ConfigurableEnvironment environment;
+    private @Nullable DiscoveryProperties discovery;
 
     @Override
     public void setBeanFactory(BeanFactory beanFactory) {
@@ -84,6 +86,14 @@ final class UnknownProperties
     @Override
     public void setEnvironment(Environment environment) {
         this.environment = (ConfigurableEnvironment) environment;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof DiscoveryProperties bound) {
+            discovery = bound;
+        }
+        return bean;
     }
 
     @Override
@@ -180,6 +190,10 @@ final class UnknownProperties
         String enabled = P2pProperties.PREFIX + "." + section + ".enabled";
         Optional<String> fix = switch (section) {
             case "jdbc", "stomp" -> Optional.of("Set " + enabled + " to true, or to false if that is intended.");
+            case "discovery" ->
+                Optional.ofNullable(discovery)
+                        .flatMap(bound -> DiscoverySelection.unlistedBackendOf(property, bound))
+                        .map(backend -> "Add " + backend + " to barrel.p2p.discovery.backends, or remove the setting.");
             case "jdbc-fence" ->
                 without(JdbcFenceProperties.class, "Configure a DataSource, or mark one of several @Primary.");
             case "health" ->

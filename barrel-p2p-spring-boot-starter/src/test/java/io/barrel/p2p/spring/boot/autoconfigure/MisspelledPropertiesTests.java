@@ -398,6 +398,27 @@ class MisspelledPropertiesTests {
                 .contains(fix);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "dns.names, localhost:9100, static, dns",
+        "dir, target/nodes, static, file",
+        "static.contacts, 127.0.0.1:9100, dns, static",
+        "static.file, topology, dns, static"
+    })
+    void settingOfABackendThatIsNotListedIsNamed(
+            String name, String value, String listed, String missing, CapturedOutput output) {
+        String property = PREFIX + "discovery." + name;
+        PropertySource<?> file =
+                new MapPropertySource("file", Map.of(PREFIX + "discovery.backends", listed, property, value));
+
+        start(file, property + "=");
+        assertThat(output).doesNotContain("has no effect");
+
+        start(file);
+        assertThat(output)
+                .contains(property + " has no effect", "Add " + missing + " to barrel.p2p.discovery.backends");
+    }
+
     @Test
     void propertyOfAFeatureThatIsTurnedOffIsNotNamed(CapturedOutput output) {
         start(new MapPropertySource(
