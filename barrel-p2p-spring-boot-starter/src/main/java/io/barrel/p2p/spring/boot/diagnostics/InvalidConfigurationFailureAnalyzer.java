@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.diagnostics;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -23,8 +24,8 @@ final class InvalidConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<
 
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable rootFailure, InvalidConfigurationException cause) {
-        if (cause.property().equals("guarantee")) {
-            // An option of an election or a job, which no property sets.
+        if (Set.of("guarantee", "max-entries", "time-to-live").contains(cause.property())) {
+            // An option of an election, a job or a map that was set in code.
             return null;
         }
         String property = "barrel.p2p." + cause.property();

@@ -56,6 +56,7 @@ public final class MapConfiguration {
                 Declared.class,
                 "map",
                 () -> maps.maps().stream().map(MapStatus::name).toList());
+        options.check(Declared::options);
         if (maps instanceof MapsClient client) {
             client.knownOptions().configure(map -> options.get(map).options());
         }

@@ -60,6 +60,8 @@ class StartFailureTests {
             roster.probe-period          | 2h        | 2h        | must be between 1s and 1h
             roster.dead-retention        | 1s        | 1s        | must be between 1m and 30d
             transport.retry-above        | -1        | -1        | must not be negative
+            map.maps.flags.time-to-live  | 0         | 0         | must be between 1ms and 3650d
+            map.maps.flags.max-entries   | 0         | 0         | must be between 1 and
             contact-nodes[0]             | nowhere   | nowhere   | cannot be read as a contact
             discovery.backends[0]        | zookeeper | zookeeper | must be one of static, file, dns
             discovery.static.contacts[0] | nowhere   | nowhere   | cannot be read as a contact

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
+import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,6 +111,29 @@ public final class NamedOptions<T extends Record>
                 .flatMap(property -> MissingUnit.warning(property.key(), text(property)).stream())
                 .distinct()
                 .forEach(log::warn);
+    }
+
+    /**
+     * Checks the options of each name in the properties, so that a value out of bounds fails the start.
+     *
+     * @param check throws an {@link InvalidConfigurationException} that names only the option
+     * @throws InvalidConfigurationException that names the whole property
+     */
+    public void check(Consumer<T> check) {
+        for (OptionProperty property : properties) {
+            List<OptionProperty> candidates = candidates(property.name());
+            try {
+                check.accept(bind(property.name(), candidates));
+            } catch (InvalidConfigurationException e) {
+                OptionProperty wrong = candidates.stream()
+                        .filter(candidate -> candidate.option().equals(e.property()))
+                        .findFirst()
+                        .orElseThrow(() -> e);
+                String key = prefix + "." + wrong.name() + "." + wrong.option();
+                throw new InvalidConfigurationException(
+                        key.replaceFirst("^barrel\\.p2p\\.", ""), text(wrong), e.problem(), e);
+            }
+        }
     }
 
     /** Whether no name has an option. */
