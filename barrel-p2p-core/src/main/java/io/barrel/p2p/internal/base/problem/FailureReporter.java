@@ -4,6 +4,7 @@ import static io.barrel.p2p.messaging.MessagingFailure.TIMEOUT;
 import static io.barrel.p2p.messaging.MessagingFailure.UNREACHABLE;
 
 import io.barrel.p2p.internal.base.concurrent.Futures;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.schedule.NotCopiedException;
@@ -108,7 +109,9 @@ public final class FailureReporter {
     }
 
     /** The problem is only advice while it has no more events than are excused. */
-    private void record(ProblemCode code, String subject, String noun, String reason, String fix, int excused) {
+    private void record(ProblemCode code, String name, String noun, String reason, String fix, int excused) {
+        // The name of a service that is called may have any length.
+        String subject = LogSafeText.of(name);
         problems.record(code, subject, count -> {
             String cause = Problem.count(count, noun) + " so far. " + reason + (reason.endsWith(".") ? "" : ".");
             return count > excused ? code.warning(subject, cause, fix) : code.advice(subject, cause, fix);

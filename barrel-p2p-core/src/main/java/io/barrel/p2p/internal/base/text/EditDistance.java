@@ -21,7 +21,10 @@ public final class EditDistance {
     }
 
     private static boolean isSimilar(String one, String other) {
-        return one.contains(other) || other.contains(one) || between(one, other) <= Math.min(3, one.length() / 2);
+        int most = Math.min(3, one.length() / 2);
+        return one.contains(other)
+                || other.contains(one)
+                || (Math.abs(one.length() - other.length()) <= most && between(one, other) <= most);
     }
 
     /** How many characters must be inserted, removed or replaced to turn one string into the other. */

@@ -7,6 +7,7 @@ import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.client.lease.Leases;
@@ -103,7 +104,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
     public CompletionStage<Void> resign(String election, Duration abstain) {
         Campaign campaign = campaigns.get(election);
         if (campaign == null) {
-            throw new IllegalStateException("This node does not take part in the election " + election);
+            throw new IllegalStateException("This node does not take part in the election " + LogSafeText.of(election));
         }
         return campaign.resign(abstain);
     }

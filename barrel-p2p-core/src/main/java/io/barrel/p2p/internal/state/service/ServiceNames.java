@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.service;
 
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.service.ServiceRegistry;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ public final class ServiceNames {
     public static void require(String service, Map<String, String> metadata) {
         if (!isName(service)) {
             throw new IllegalArgumentException("a service's name has 1 to " + ServiceRegistry.MAX_NAME
-                    + " bytes of UTF-8 and no control characters, unlike " + service);
+                    + " bytes of UTF-8 and no control characters, unlike " + LogSafeText.of(service));
         }
         int bytes = Bounds.bytes(metadata);
         if (bytes > ServiceRegistry.MAX_METADATA) {

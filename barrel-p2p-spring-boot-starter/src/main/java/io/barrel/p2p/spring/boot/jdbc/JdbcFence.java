@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.jdbc;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.StaleFenceException;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.leader.Leadership;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -139,8 +140,8 @@ public final class JdbcFence {
 
     private void take(Fence fence, String name) {
         if (name.isBlank() || name.length() > MAX_NAME) {
-            throw new IllegalArgumentException(
-                    "The name of a fence must have 1 to " + MAX_NAME + " characters, found '" + name + "'");
+            throw new IllegalArgumentException("The name of a fence must have 1 to " + MAX_NAME + " characters, found '"
+                    + LogSafeText.of(name) + "'");
         }
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             throw new IllegalTransactionStateException(

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.internal.client.lock.Lease.Result;
 import io.barrel.p2p.internal.client.lock.Locks;
@@ -88,7 +89,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             return Optional.empty();
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new LockException("Cannot lock " + name + ": " + cause.getMessage(), cause);
+            throw new LockException("Cannot lock " + LogSafeText.of(name) + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -98,7 +99,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             return;
         }
         if (caller.isStarting()) {
-            throw new LockException("Cannot lock " + name
+            throw new LockException("Cannot lock " + LogSafeText.of(name)
                     + " while beans are created: the node starts after that. Acquire the lock in an ApplicationRunner"
                     + " or in a listener of ApplicationReadyEvent");
         }
@@ -106,7 +107,8 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             started.get(Locks.DECISION_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new LockException(
-                    "Cannot lock " + name + ": the node has not started within " + Locks.DECISION_TIMEOUT.toSeconds()
+                    "Cannot lock " + LogSafeText.of(name) + ": the node has not started within "
+                            + Locks.DECISION_TIMEOUT.toSeconds()
                             + " s. Acquire the lock in an ApplicationRunner, or without Spring after"
                             + " BarrelP2p.start()",
                     e);
