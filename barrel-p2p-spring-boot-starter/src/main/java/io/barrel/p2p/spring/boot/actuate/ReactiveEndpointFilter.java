@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -34,6 +33,7 @@ final class ReactiveEndpointFilter implements WebFilter {
     private final Uploads uploads;
     private final CrossSiteRule crossSite;
     private final WriteStamps stamps;
+    private final BodyBudget budget = new BodyBudget();
 
     /** The endpoint's path is null if it is not exposed, and then there are no rules. */
     ReactiveEndpointFilter(
@@ -113,21 +113,27 @@ final class ReactiveEndpointFilter implements WebFilter {
                     key -> chain.filter(withJson(exchange, Uploads.json(key))),
                     uploads::end);
         }
-        return body(request).flatMap(body -> {
-            byte[] json = RequestRules.json(body, request.getHeaders()::getFirst, request.getQueryParams()::getFirst);
-            return chain.filter(withJson(exchange, json));
-        });
+        return Mono.using(
+                budget::open,
+                share -> body(request, share).flatMap(body -> {
+                    byte[] json =
+                            RequestRules.json(body, request.getHeaders()::getFirst, request.getQueryParams()::getFirst);
+                    return chain.filter(withJson(exchange, json));
+                }));
     }
 
-    private static Mono<byte[]> body(ServerHttpRequest request) {
-        return DataBufferUtils.join(request.getBody(), RequestRules.MAX_BYTES)
+    private static Mono<byte[]> body(ServerHttpRequest request, BodyBudget.Share share) {
+        // If the share refuses a buffer, the filter discards it, which releases it.
+        return DataBufferUtils.join(request.getBody().filter(buffer -> {
+                    share.add(buffer.readableByteCount());
+                    return true;
+                }))
                 .map(buffer -> {
                     byte[] bytes = new byte[buffer.readableByteCount()];
                     DataBufferUtils.release(buffer.read(bytes));
                     return bytes;
                 })
-                .defaultIfEmpty(new byte[0])
-                .onErrorMap(DataBufferLimitException.class, e -> RequestRules.tooLarge());
+                .defaultIfEmpty(new byte[0]);
     }
 
     static boolean isWithin(String root, ServerHttpRequest request) {

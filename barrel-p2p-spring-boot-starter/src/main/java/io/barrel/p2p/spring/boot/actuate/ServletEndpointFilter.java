@@ -10,7 +10,9 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
@@ -23,6 +25,7 @@ final class ServletEndpointFilter implements Filter, Ordered {
     private final ServletEndpointPath endpoint;
     private final Supplier<RequestRules> rules;
     private final Uploads uploads;
+    private final BodyBudget budget = new BodyBudget();
     private final @Nullable JerseyAdapter jersey;
 
     /** Spring MVC needs no adapter. */
@@ -88,8 +91,10 @@ final class ServletEndpointFilter implements Filter, Ordered {
                 uploads.end(key);
             }
         } else {
-            byte[] json = RequestRules.json(body(request), request::getHeader, request::getParameter);
-            chain.doFilter(new JsonRequest(request, json), response);
+            try (BodyBudget.Share share = budget.open()) {
+                byte[] json = RequestRules.json(body(request, share), request::getHeader, request::getParameter);
+                chain.doFilter(new JsonRequest(request, json), response);
+            }
         }
     }
 
@@ -97,14 +102,18 @@ final class ServletEndpointFilter implements Filter, Ordered {
         return String.valueOf(request.getContentType()).contains("form-");
     }
 
-    private static byte[] body(HttpServletRequest request) throws IOException {
-        if (request.getContentLengthLong() <= RequestRules.MAX_BYTES) {
-            byte[] body = request.getInputStream().readNBytes(RequestRules.MAX_BYTES + 1);
-            if (body.length <= RequestRules.MAX_BYTES) {
-                return body;
-            }
+    private static byte[] body(HttpServletRequest request, BodyBudget.Share share) throws IOException {
+        if (request.getContentLengthLong() > RequestRules.MAX_BYTES) {
+            throw RequestRules.tooLarge();
         }
-        throw RequestRules.tooLarge();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        InputStream in = request.getInputStream();
+        byte[] chunk = new byte[BodyBudget.SMALL];
+        for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+            share.add(count);
+            body.write(chunk, 0, count);
+        }
+        return body.toByteArray();
     }
 
     static void refuse(HttpServletResponse response, P2pOperationException refusal) throws IOException {
