@@ -77,9 +77,13 @@ public final class ReminderStatus {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
 
-    /** How many attempts the current occurrence has had, including one that is running; 0 if none has begun. */
+    /**
+     * How many attempts the current occurrence has had, including one that is running; 0 if none has begun. For a
+     * {@linkplain #isFailed failed} reminder, how many it had before it was given up.
+     */
     public int attempts() {
-        return state.occurrence().attempt();
+        JobRun last = state.last();
+        return last != null && isFailed() ? last.attempt() : state.occurrence().attempt();
     }
 
     /**

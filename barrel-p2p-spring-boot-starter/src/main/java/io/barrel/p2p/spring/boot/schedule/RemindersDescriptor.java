@@ -31,6 +31,11 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
         return new RemindersDescriptor(page.rows(), topics.size(), page.matching());
     }
 
+    static boolean isRetrying(ReminderStatus reminder) {
+        return !reminder.isFailed()
+                && reminder.attempts() > (reminder.runningOn().isPresent() ? 1 : 0);
+    }
+
     private static List<String> names(List<NodeId> nodes) {
         return nodes.stream().limit(LIMIT).map(NodeId::value).toList();
     }
@@ -122,11 +127,12 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
      * @param recurrence how it repeats; null if it fires once
      * @param next when it fires next; null if it does not fire again
      * @param runningAt the node whose handler is running; null if none is
-     * @param attempts how many attempts the current occurrence has had
+     * @param attempts how many attempts the current occurrence has had, or the one that was abandoned
      * @param overdue whether it was due more than a minute ago
      * @param failed whether it was abandoned
      * @param overrunning whether its handler takes too long
      * @param lastRun the last time that it fired; null if none is known
+     * @param retrying whether a further attempt waits or runs
      */
     public record Entry(
             String reminder,
@@ -137,7 +143,8 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
             boolean overdue,
             boolean failed,
             boolean overrunning,
-            SchedulesDescriptor.@Nullable Run lastRun) {
+            SchedulesDescriptor.@Nullable Run lastRun,
+            boolean retrying) {
 
         private static Entry of(ReminderStatus reminder) {
             return new Entry(
@@ -149,7 +156,8 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
                     reminder.isOverdue(),
                     reminder.isFailed(),
                     reminder.isOverrunning(),
-                    reminder.lastRun().map(SchedulesDescriptor.Run::of).orElse(null));
+                    reminder.lastRun().map(SchedulesDescriptor.Run::of).orElse(null),
+                    isRetrying(reminder));
         }
     }
 
@@ -159,4 +167,12 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
      * @param change {@code cancelled}, {@code hurried} or {@code interrupted}
      */
     public record Change(String topic, String reminder, String change) implements OperationResponseBody {}
+
+    /**
+     * The result of an operator's action on the failed reminders of a topic.
+     *
+     * @param change {@code cancelled} or {@code hurried}
+     * @param count how many it has changed
+     */
+    public record Changes(String topic, String change, int count) implements OperationResponseBody {}
 }

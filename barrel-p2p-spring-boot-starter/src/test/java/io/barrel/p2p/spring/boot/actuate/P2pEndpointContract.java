@@ -161,7 +161,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                 {"topic": "trial-ends", "nodes": ["orders@b"],
                  "reminders": [
                    {"reminder": "alice", "next": "2026-01-02T03:04:05Z", "attempts": 2, "overdue": false, "failed": false,
-                    "overrunning": false,
+                    "overrunning": false, "retrying": true,
                     "lastRun": {"scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c",
                                 "startedAt": "2026-01-02T03:04:05Z", "tookMillis": 1500, "attempt": 2,
                                 "error": "no paper", "givenUp": false}}],

@@ -101,6 +101,7 @@ class P2pEndpointJmxTests {
                             "resign",
                             "changeJob",
                             "changeReminder",
+                            "changeReminders",
                             "changeMap",
                             "evict",
                             "backup",
