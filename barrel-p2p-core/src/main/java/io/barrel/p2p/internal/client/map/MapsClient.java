@@ -25,12 +25,15 @@ import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,6 +49,9 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
 
+    /** How many names of opened maps are kept. */
+    private static final int MAX_OPENED = 10_000;
+
     private final Supplier<Optional<? extends StateGateway>> running;
     private final Executor executor;
     private final NotRunning notRunning;
@@ -59,6 +65,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     private final KnownMapOptions knownOptions = new KnownMapOptions();
     private final MapMeters meters = new MapMeters(this::maps);
 
+    private final Set<String> openedNames = ConcurrentHashMap.newKeySet();
     private volatile boolean opened;
 
     /** What the node knew of maps when it ran last. */
@@ -83,6 +90,16 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     @Override
     public <K, V> ReplicatedMap<K, V> map(String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
+        ReplicatedMap<K, V> map = unlisted(name, keys, values, options);
+        if (openedNames.size() < MAX_OPENED) {
+            openedNames.add(name);
+        }
+        return map;
+    }
+
+    /** As {@link #map}, for an operator: the map does not count as {@linkplain #openedNames opened}. */
+    public <K, V> ReplicatedMap<K, V> unlisted(
+            String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
         knownOptions.onOpened(NAMES.group(name), options);
         opened = true;
         return new MapClient<>(this, NAMES.group(name), keys, values, options);
@@ -91,6 +108,11 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     @Override
     public List<MapStatus> maps() {
         return running().map(MapsView::maps).orElse(List.of());
+    }
+
+    /** The names of the first {@value #MAX_OPENED} maps that the application has opened. */
+    public Set<String> openedNames() {
+        return Collections.unmodifiableSet(openedNames);
     }
 
     /** Whether anybody has asked for a map. */

@@ -33,13 +33,15 @@ record ProblemsDescriptor(
             .thenComparing(problem -> problem.code().id())
             .thenComparing(Problem::subject, Comparator.nullsFirst(Comparator.naturalOrder()));
 
+    /** @param map the map whose entry {@code name} is, for a live property */
     record Entry(
             String code,
             String severity,
             String section,
             @Nullable String name,
             String cause,
-            String action) {
+            String action,
+            @Nullable String map) {
 
         static Entry of(Problem problem) {
             return new Entry(
@@ -48,7 +50,8 @@ record ProblemsDescriptor(
                     problem.code().section(),
                     problem.subject(),
                     problem.cause(),
-                    problem.fix());
+                    problem.fix(),
+                    problem.keys().get("map") instanceof String map ? map : null);
         }
     }
 

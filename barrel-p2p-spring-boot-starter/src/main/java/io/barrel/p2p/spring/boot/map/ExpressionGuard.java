@@ -1,6 +1,5 @@
 package io.barrel.p2p.spring.boot.map;
 
-import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.HashSet;
@@ -114,7 +113,7 @@ final class ExpressionGuard implements BeanFactoryPostProcessor, PriorityOrdered
     }
 
     private static void report(String property, Problems problems) {
-        problems.record(ProblemCode.CONFIGURATION_IGNORED.warning(
+        problems.record(LiveProperties.problem(
                 property,
                 "A @Value does not get it from the map " + LiveProperties.MAP
                         + ", because live properties would become code of an expression there.",

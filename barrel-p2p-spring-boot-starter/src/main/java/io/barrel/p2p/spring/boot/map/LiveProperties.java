@@ -152,10 +152,15 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
     /** Spring would replace a placeholder with any other property, and run an expression. An escape is not reliable. */
     private void refuse(String property) {
         refused.add(property);
-        problems.raise(ProblemCode.CONFIGURATION_IGNORED.warning(
+        problems.raise(problem(
                 property,
                 "Its value in the map " + MAP + " is not applied, because it contains ${ or #{.",
                 "Write the text out without a placeholder or an expression, or remove the entry."));
+    }
+
+    /** The problem of a property, which names the map, so that the console shows it there. */
+    static Problem problem(String property, String cause, String fix) {
+        return ProblemCode.CONFIGURATION_IGNORED.warning(property, cause, fix).withKeys(Map.of("map", MAP));
     }
 
     private void unset(String property) {
@@ -223,8 +228,8 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
                     .addKeyValue("property", property)
                     .log("The new value of {} cannot be used", property);
             String fix = "Correct or remove it in the map " + MAP + ".";
-            Problem problem = ProblemCode.CONFIGURATION_IGNORED.warning(property, "A bean refuses its new value.", fix);
-            problems.raise(problem.alreadyLogged());
+            problems.raise(
+                    problem(property, "A bean refuses its new value.", fix).alreadyLogged());
         });
     }
 

@@ -6,7 +6,9 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.requireSynch
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.internal.client.map.MapsClient;
 import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.MapOptions;
 import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
@@ -20,7 +22,9 @@ import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,16 +68,33 @@ final class MapContributor implements EndpointContributor {
 
     @Override
     public void contribute(EndpointOperations endpoint) {
-        endpoint.line("maps", () -> maps.maps().size());
-        endpoint.pagedSection("maps", paging -> MapsDescriptor.of(maps.maps(), paging));
+        endpoint.line("maps", () -> listed().size());
+        endpoint.pagedSection("maps", paging -> MapsDescriptor.of(listed(), paging));
         endpoint.pagedEntries("maps/{map}", "map", "findKeys", this::content, "key");
         endpoint.operation("maps/{map}", "changeMap", this::change, "key", "value", "remove");
+    }
+
+    /** The maps with entries, and those that the application has opened, once this node knows that they are empty. */
+    private List<MapStatus> listed() {
+        Map<String, MapStatus> byName = new TreeMap<>();
+        maps.maps().forEach(map -> byName.put(map.name(), map));
+        if (maps instanceof MapsClient client && node.synchronization().status().hasBeenSynchronized()) {
+            client.openedNames().forEach(name -> byName.putIfAbsent(name, new MapStatus(name, 0, 0)));
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /** Keys as bytes: the node would index those of another format. */
+    private <V> ReplicatedMap<byte[], V> open(String name, MapFormat<V> values, MapOptions options) {
+        return maps instanceof MapsClient client
+                ? client.unlisted(name, MapFormat.BYTES, values, options)
+                : maps.map(name, MapFormat.BYTES, values, options);
     }
 
     private MapsDescriptor.Content content(OperationCall call) {
         String name = call.entry();
         call.checkSearch("key");
-        MapStatus status = maps.maps().stream()
+        MapStatus status = listed().stream()
                 .filter(map -> map.name().equals(name))
                 .findAny()
                 .orElseThrow(() -> absent(
@@ -84,9 +105,7 @@ final class MapContributor implements EndpointContributor {
             return MapsDescriptor.Content.counts(status);
         }
         requireSynchronized(node);
-        // Keys as bytes: the node would index those of another format.
-        Map<byte[], ByteBuffer> entries =
-                maps.map(name, MapFormat.BYTES, UNREAD).snapshot();
+        Map<byte[], ByteBuffer> entries = open(name, UNREAD, MapOptions.DEFAULT).snapshot();
         return MapsDescriptor.Content.of(
                 name, entries, call.optionalKey("key"), Paging.of(call), properties.showValues());
     }
@@ -129,7 +148,7 @@ final class MapContributor implements EndpointContributor {
     private CompletionStage<Void> write(String name, String key, @Nullable ByteBuffer value, boolean keepExpiry) {
         try {
             ReplicatedMap<byte[], byte[]> map =
-                    maps.map(name, MapFormat.BYTES, MapFormat.BYTES, typed.get().options(name));
+                    open(name, MapFormat.BYTES, typed.get().options(name));
             byte[] bytes = RawPayload.bytes(typed.get().key(name, key));
             if (value == null) {
                 return map.remove(bytes);

@@ -14,7 +14,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 
 /**
- * The maps in which a node knows entries.
+ * The maps in which a node knows entries, and those that its application has opened.
  *
  * @param maps a page of them, by name
  * @param total how many there are

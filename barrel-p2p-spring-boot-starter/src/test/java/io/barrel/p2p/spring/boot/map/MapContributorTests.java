@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.map;
 
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
@@ -52,6 +53,19 @@ class MapContributorTests {
             assertThat(post(node, "prices", """
                     {"key": "apple", "remove": true}""").statusCode()).isEqualTo(200);
             assertThat(prices.snapshot()).isEmpty();
+        }
+    }
+
+    @Test
+    void emptyMapIsListedOnlyIfTheApplicationHasOpenedIt(@TempDir Path data) {
+        try (NodeApplication node = NodeApplication.start(data, "management.endpoint.p2p.access=unrestricted")) {
+            node.context.getBean(P2pMaps.class).map("prices", String.class, Price.class);
+            assertThat(post(node, "typo", "{\"key\": \"a\", \"remove\": true}").statusCode())
+                    .isEqualTo(200);
+
+            await().untilAsserted(() -> assertThat(node.json("/p2p/maps").path("maps"))
+                    .hasToString("[{\"map\":\"prices\",\"entries\":0,\"hidden\":0}]"));
+            assertThat(node.send("GET", "/p2p/maps/prices", null).statusCode()).isEqualTo(200);
         }
     }
 
