@@ -42,6 +42,7 @@ class ConsoleAccessIT extends InBrowserTest {
 
     private static final String UNRESTRICTED = "management.endpoint.p2p.access=unrestricted";
     private static final String NAMES_HIDDEN = "Reminders and their runs are shown only to operators";
+    private static final String READ_ONLY = "read-only for you. Operations need " + UNRESTRICTED;
     private static final String KEYS_HIDDEN = "Keys are shown only to operators";
 
     private @Nullable NodeApplication guarded;
@@ -75,7 +76,7 @@ class ConsoleAccessIT extends InBrowserTest {
             assertThat(page().tone()).isEqualTo("good");
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
 
-            assertNoButtons(readOnly, NAMES_HIDDEN, KEYS_HIDDEN);
+            assertNoButtons(readOnly, READ_ONLY, NAMES_HIDDEN, KEYS_HIDDEN);
             assertThat(page().fact("keys", "Fingerprint"))
                     .isEqualTo(readOnly.info().fingerprint());
             page().leave();
@@ -93,7 +94,7 @@ class ConsoleAccessIT extends InBrowserTest {
                 "management.endpoint.p2p.roles=OPERATOR")) {
             page().open(application.uri("/actuator/p2p"));
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
-            assertNoButtons(application, NAMES_HIDDEN, KEYS_HIDDEN);
+            assertNoButtons(application, READ_ONLY, NAMES_HIDDEN, KEYS_HIDDEN);
 
             browser().run("document.cookie = 'role=OPERATOR; path=/'");
 
@@ -186,7 +187,7 @@ class ConsoleAccessIT extends InBrowserTest {
             browser().open(other.address());
             browser().enterFrame();
             awaitPage(() -> assertThat(page().fact("this-node", "Endpoint")).isEqualTo("unrestricted"));
-            assertNoButtons(guarded(), "alice", "sale");
+            assertNoButtons(guarded(), "no buttons inside a frame", "alice", "sale");
             page().leave();
         }
     }
@@ -206,7 +207,7 @@ class ConsoleAccessIT extends InBrowserTest {
     }
 
     /** Goes through the views with a job, a reminder, an election and a key, each with buttons for an operator. */
-    private void assertNoButtons(NodeApplication application, String inTopic, String inMap) {
+    private void assertNoButtons(NodeApplication application, String why, String inTopic, String inMap) {
         BarrelP2p node = application.node();
         node.schedules().schedule("invoices", Recurrence.every(Duration.ofDays(1)), run -> {});
         node.reminders().schedule("trials", "alice", Reminder.in(Duration.ofDays(1)));
@@ -216,16 +217,25 @@ class ConsoleAccessIT extends InBrowserTest {
         page().show("jobs");
         page().openRow("reminders", "trials");
         assertNoButtonsBeside("invoices", inTopic);
+        assertExplained(why, "jobs", "reminders");
         page().show("leaders");
         awaitPage(() -> assertThat(page().rows("leaders", "Elections by name"))
                 .anyMatch(row -> row.startsWith("rollup | " + application.name())));
         assertNoButtonsBeside("rollup");
+        assertExplained(why, "leaders");
         page().show("data");
         page().openRow("maps", "flags");
         assertNoButtonsBeside(inMap, "no backup");
+        assertExplained(why, "maps", "backups");
         assertThat(browser().has(By.cssSelector("#database[hidden]"))).isTrue();
         page().show("security");
         assertNoButtonsBeside("Fingerprint");
+        assertExplained(why, "keys");
+    }
+
+    private void assertExplained(String why, String... panels) {
+        awaitPage(() ->
+                assertThat(panels).allSatisfy(id -> assertThat(page().panel(id)).containsOnlyOnce(why)));
     }
 
     private void assertNoButtonsBeside(String... texts) {

@@ -78,6 +78,7 @@ class ConsoleAnswersIT extends InBrowserTest {
             "GET shards?name=mailboxes",
             "GET store",
             "GET streams",
+            "GET trust",
             "GET views",
             "POST leaders?name=rollup {}",
             "POST reminders?name=trials {\"reminder\":\"alice\",\"change\":\"cancel\"}",

@@ -23,6 +23,7 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamHandler;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.browser.Browser;
 import io.barrel.testsupport.node.PatientNodes;
 import java.io.IOException;
 import java.net.URI;
@@ -272,6 +273,15 @@ class ConsoleIT extends InBrowserTest {
             assertThat(page().panel("overlay")).contains("1 passive peer is dead.");
             assertThat(browser().run("return document.querySelector('.drawing .dead').dataset.node"))
                     .isEqualTo(MockNode.PASSIVE.value());
+            for (int width : List.of(Browser.PHONE, Browser.DESKTOP)) {
+                browser().size(width, 900, 1);
+                // The outline of a line through the name would cover its letters.
+                awaitPage(() -> assertThat(browser().strings("""
+                        return [...document.querySelectorAll(".drawing .dead .name")]
+                            .map(name => getComputedStyle(name))
+                            .map(style => `${style.visibility} ${style.textDecorationLine}`);
+                        """)).containsExactly("visible none"));
+            }
             page().leave();
         }
     }
@@ -343,12 +353,14 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void consoleOfAMemberIsShownWithItsHost() {
+    void memberIsShownWithItsPinnedKeyAndTheHostOfItsConsole() {
         page().show("members");
         page().openRow("members", "orders@two");
 
         assertThat(page().fact("members", "Console")).matches("http://(localhost|127\\.0\\.0\\.1):8081/actuator/p2p");
         assertThat(page().panel("members")).doesNotContain("http://:");
+        awaitPage(() -> assertThat(page().fact("members", "Pinned key"))
+                .isEqualTo(applications.get(1).info().fingerprint()));
     }
 
     @Test

@@ -43,7 +43,9 @@ export function drawNode(canvas, {self, active, passive, kinds, statuses, links}
     }
     for (const peer of far) {
         const status = statuses.get(peer.node) ?? "alive";
-        const name = passive.length <= LABELLED_SPARES && !narrow ? label(peer, 9) : svg("g");
+        const isNamed = status === "dead" || (passive.length <= LABELLED_SPARES && !narrow);
+        // On a phone there is no room outside the orbit.
+        const name = !isNamed ? svg("g") : narrow ? stacked({...peer, angle: -peer.angle}, 9) : label(peer, 9);
         picture.append(dot(peer, 5, `spare ${status}`, name, `${peer.node}, passive, ${status}`, links));
     }
     for (const peer of near) {
@@ -268,7 +270,7 @@ function show(canvas, width, height, picture) {
         Object.entries(ground).forEach(([name, value]) => tagged.firstElementChild.setAttribute(name, round(value)));
     }
     fit(picture.querySelectorAll(".name:not([transform])"), width);
-    const roles = [".self", ".peer", ".silent", ".spare"];
+    const roles = [".self", ".peer", ".silent", ".spare.dead", ".spare:not(.dead)"];
     unclutter(roles.flatMap((role) => [...picture.querySelectorAll(`${role} .name`)]),
         [...picture.querySelectorAll(".node circle, .tag")]);
 }

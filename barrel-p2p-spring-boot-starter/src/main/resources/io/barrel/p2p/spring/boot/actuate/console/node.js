@@ -52,6 +52,7 @@ export const ANSWERS = {
     "GET shards/*": keys("group", "partitions"),
     "GET store": keys("files", "total"),
     "GET streams": keys("streams", "total"),
+    "GET trust": keys("pins", "total"),
     "GET views": keys("active", "passive"),
     "POST caches/*": keys("cache"),
     "POST leaders/*": keys("election"),

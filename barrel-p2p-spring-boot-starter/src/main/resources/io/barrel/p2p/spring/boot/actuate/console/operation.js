@@ -22,7 +22,7 @@ export function afterOperation(callback) {
  * add to the body, and be `destructive`. Its `send`, if any, is called in place of {@link operate}.
  */
 export function actions(answers, ...operations) {
-    if (answers.summary.access !== "unrestricted" || window.top !== window || operations.length === 0) {
+    if (obstacle(answers) || operations.length === 0) {
         return BLANK;
     }
     const button = (operation) => element("button",
@@ -30,9 +30,19 @@ export function actions(answers, ...operations) {
     return element("span", {class: "buttons"}, ...operations.map(button));
 }
 
-/** As {@link actions}, but nothing at all for a user who may not operate the node. */
+/** As {@link actions}, but a user who may not operate the node is told why. */
 export function toolbar(answers, ...operations) {
-    return [actions(answers, ...operations)].filter((buttons) => buttons !== BLANK);
+    const why = obstacle(answers);
+    return [why ? element("p", {class: "remark"}, prose(why)) : actions(answers, ...operations)].filter((part) => part !== BLANK);
+}
+
+/** Why this user gets no buttons; null if the user does. */
+function obstacle({summary}) {
+    if (summary.access !== "unrestricted") {
+        return "There are no buttons, because the endpoint is read-only for you. Operations need management.endpoint.p2p.access=unrestricted,"
+            + " and a role of management.endpoint.p2p.roles if that is set.";
+    }
+    return window.top === window ? null : "There are no buttons inside a frame. Open this page in a tab of its own.";
 }
 
 /** The dialog stays open until the operation has succeeded, so that an error does not cost the user's input. */

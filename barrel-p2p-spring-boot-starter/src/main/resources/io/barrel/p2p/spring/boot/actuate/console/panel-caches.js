@@ -32,7 +32,7 @@ export const caches = {
             key: (manager) => manager.cacheManager,
             columns: [
                 {title: "Cache manager", value: (manager) => manager.cacheManager},
-                {title: "Reason", value: (manager) => manager.reason, kind: "cut"},
+                {title: "Reason", value: (manager) => message(manager.reason), kind: "below"},
             ],
             opens: "manager",
             details: detailsOf(({cacheManager, type, reason}, answers) =>

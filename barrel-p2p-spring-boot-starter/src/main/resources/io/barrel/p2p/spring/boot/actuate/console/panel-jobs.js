@@ -26,7 +26,7 @@ export const jobs = {
                 {title: "Next run", value: (job) => moment(job.off || job.pausedSince || job.nodes.length === 0 ? null : job.next)},
                 {title: "Last run", value: (job) => moment(job.lastRun?.startedAt)},
                 {title: "Node", value: (job) => job.runningAt ?? job.lastRun?.node ?? BLANK},
-                {title: "Last failure", value: (job) => shortError(job.lastFailure), kind: "cut"},
+                {title: "Last failure", value: (job) => shortError(job.lastFailure), kind: "below"},
                 {title: "Actions", value: (job, answers) => actions(answers, ...operations(job)), kind: "actions"},
             ],
             pager: {list: "schedules", label: "Search jobs"},

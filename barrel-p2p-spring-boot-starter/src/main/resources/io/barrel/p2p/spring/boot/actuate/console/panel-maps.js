@@ -1,5 +1,6 @@
 // The maps of the application; of the open map, its keys with buttons for operators.
 
+import {advice} from "./advice.js";
 import {element, render} from "./dom.js";
 import {number, outOf} from "./format.js";
 import {operate, pathOf} from "./node.js";
@@ -18,7 +19,7 @@ export const maps = {
     build(frame) {
         const table = new Table({
             caption: "Maps by name",
-            empty: "No map has an entry.",
+            empty: "No map has an entry, and this application has opened none.",
             key: (map) => map.map,
             columns: [
                 {title: "Map", value: (map) => map.map},
@@ -51,16 +52,19 @@ function details(map) {
             {title: "Value", value: (entry) => entry.value, kind: "cut code"},
             {title: "Actions", value: (entry, answers) => actions(answers, ...operations(map, entry)), kind: "actions"},
         ],
+        hasToolbar: true,
         pager: {list: "map", label: "Search keys"},
         opens: "map.key",
         details: detailsOf(({key, value}) => [facts([["Key", key], ["Value", element("code", {class: "value"}, value)]])]),
     });
     const path = () => pathOf("maps", {name: map, ...entries.query()});
+    const above = element("div", {class: "stack"});
     const below = element("div", {class: "toolbar"});
     return {
-        element: element("div", {class: "stack"}, entries.element, below),
+        element: element("div", {class: "stack"}, above, entries.element, below),
         reads: () => [path()],
         update(_, answers) {
+            render(above, advice(answers, "maps", map));
             const page = answers[path()];
             if (page) {
                 entries.element.hidden = page.keysShown === false;

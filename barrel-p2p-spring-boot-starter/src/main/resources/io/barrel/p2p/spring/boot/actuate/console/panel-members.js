@@ -2,10 +2,10 @@
 
 import {advice} from "./advice.js";
 import {consoles} from "./cluster.js";
-import {element} from "./dom.js";
-import {age, clock, moment, outOf} from "./format.js";
-import {detailsOf, Table} from "./table.js";
-import {BLANK, facts, mark, pairs} from "./text.js";
+import {element, render} from "./dom.js";
+import {age, clock, moment, number, outOf} from "./format.js";
+import {Table} from "./table.js";
+import {BLANK, facts, fingerprint, mark, pairs} from "./text.js";
 
 const STATUS = {alive: "good", suspect: "warn", dead: "bad", left: "idle"};
 const OUTCOME = {open: "warn", refuted: "good", confirmed: "bad", overtaken: "idle"};
@@ -31,15 +31,7 @@ export const members = {
             ],
             pager: {list: "members", label: "Search members"},
             opens: "member",
-            details: detailsOf((member, answers) => [advice(answers, "members", member.node), facts([
-                ["Node", member.node],
-                ["Since", moment(member.since)],
-                ["Accuser", member.accuser],
-                ["Reason", member.reason],
-                ["Incarnation", element("code", {}, member.incarnation)],
-                ["Metadata", metadata(member)],
-                ["Console", member.link && element("a", {href: member.link, class: "whole"}, member.link)],
-            ])]),
+            details,
         });
         const suspicions = new Table({
             caption: "Suspicions, newest first",
@@ -58,6 +50,7 @@ export const members = {
         });
         return {
             content: element("div", {class: "stack"}, all.element, suspicions.element),
+            details: () => all.reads(),
             update(answers) {
                 const {members: list, total, suspicions: history} = answers.members;
                 const links = consoles(answers.summary.node, list);
@@ -68,6 +61,34 @@ export const members = {
         };
     },
 };
+
+function details() {
+    const content = element("div", {class: "stack"});
+    return {
+        element: content,
+        reads: () => ["trust"],
+        update(member, answers) {
+            render(content, advice(answers, "members", member.node), facts([
+                ["Node", member.node],
+                ["Since", moment(member.since)],
+                ["Accuser", member.accuser],
+                ["Reason", member.reason],
+                ["Incarnation", element("code", {}, member.incarnation)],
+                ["Metadata", metadata(member)],
+                ["Console", member.link && element("a", {href: member.link, class: "whole"}, member.link)],
+                ["Pinned key", answers.trust && member.node !== answers.summary.node.id && pinnedKey(member.node, answers.trust)],
+            ]));
+        },
+    };
+}
+
+function pinnedKey(node, {pins, total}) {
+    const pin = pins.find((one) => one.node === node);
+    if (pin) {
+        return fingerprint(pin.fingerprint);
+    }
+    return pins.length < total ? `not among the newest ${number(pins.length)} pins` : "none on this node";
+}
 
 /** Without the pair `console`, whose address may have no host: the link has the complete one. */
 function metadata(member) {

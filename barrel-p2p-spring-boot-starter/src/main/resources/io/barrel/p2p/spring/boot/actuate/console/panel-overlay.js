@@ -6,7 +6,7 @@ import {element, setText, svg} from "./dom.js";
 import {drawCluster, drawNode} from "./drawing.js";
 import {age, millis, plural} from "./format.js";
 import {Table} from "./table.js";
-import {BLANK, mark, pairs} from "./text.js";
+import {BLANK, mark, message, pairs} from "./text.js";
 
 export const overlay = {
     id: "overlay",
@@ -170,7 +170,7 @@ function clusterTables() {
         key: (node) => node.node,
         columns: [
             {title: "Node", value: (node) => node.node},
-            {title: "Reason", value: (node) => node.reason},
+            {title: "Reason", value: (node) => message(node.reason), kind: "below"},
         ],
     });
     return {nodes, unanswered, element: element("div", {class: "stack"}, nodes.element, unanswered.element)};

@@ -2,9 +2,9 @@
 
 import {advice} from "./advice.js";
 import {element, render} from "./dom.js";
-import {moment, number, outOf} from "./format.js";
+import {moment, number, outOf, plural} from "./format.js";
 import {pathOf} from "./node.js";
-import {actions} from "./operation.js";
+import {actions, toolbar} from "./operation.js";
 import {searched} from "./pager.js";
 import {attempts, causes, lastRuns, running, schedule, shortError} from "./runs.js";
 import {detailsOf, Table} from "./table.js";
@@ -59,10 +59,11 @@ function details(topic) {
             {title: "Next", value: (reminder) => moment(reminder.next)},
             {title: "Repeats", value: (reminder) => (reminder.recurrence ? schedule(reminder.recurrence) : BLANK)},
             {title: "Attempts", value: attempts, kind: "number"},
-            {title: "Last failure", value: (reminder) => shortError(reminder.lastRun), kind: "cut"},
+            {title: "Last failure", value: (reminder) => shortError(reminder.lastRun), kind: "below"},
             {title: "Actions", value: (reminder, answers) => actions(answers, ...operations(topic, reminder)), kind: "actions"},
         ],
-        pager: {list: "topic", label: "Search reminders", states: ["failed", "overdue", "overrunning", "running"]},
+        hasToolbar: true,
+        pager: {list: "topic", label: "Search reminders", states: ["failed", "retrying", "overdue", "overrunning", "running"]},
         opens: "topic.reminder",
         details: detailsOf(({reminder, runningAt, lastRun}) => [facts([
             ["Reminder", reminder],
@@ -74,15 +75,17 @@ function details(topic) {
     });
     const path = () => pathOf("reminders", {name: topic, ...all.query()});
     const above = element("div", {class: "stack"});
+    const buttons = element("div", {class: "toolbar"});
     const below = element("div");
     const runs = lastRuns("topic");
     const why = element("p", {class: "remark", hidden: ""},
         prose("Reminders and their runs are shown only to operators, unless barrel.p2p.map.show-values is true."));
     return {
-        element: element("div", {class: "stack"}, above, why, all.element, runs.element, below),
+        element: element("div", {class: "stack"}, above, why, buttons, all.element, runs.element, below),
         reads: () => [path()],
-        update({nodes}, answers) {
+        update({nodes, failed}, answers) {
             render(above, advice(answers, "reminders", topic));
+            render(buttons, ...toolbar(answers, ...(failed > 0 ? onAllFailed(topic, all.query().search) : [])));
             render(below, facts([["Topic", topic], ["Handled by", names(nodes)]]));
             const page = answers[path()];
             if (page) {
@@ -104,6 +107,9 @@ function state(reminder) {
     }
     if (reminder.overdue) {
         return mark("overdue", "warn");
+    }
+    if (reminder.retrying) {
+        return mark("retrying", "warn");
     }
     return reminder.next ? mark("waiting", "idle") : mark("done", "good");
 }
@@ -133,6 +139,31 @@ function operations(topic, {reminder, runningAt, failed, next}) {
             confirm: "Cancel the reminder",
             title: `Cancel ${reminder}`,
             text: "The reminder is removed on all nodes, with its payload. A handler that is running continues.",
+            destructive: true,
+        }),
+    ];
+}
+
+/** Operations on the failed reminders that match the search, on all pages. */
+function onAllFailed(topic, search) {
+    const which = search ? "the failed matches" : "all failed";
+    const each = `Each failed reminder of ${topic}${search ? ` whose name contains “${search}”` : ""}`;
+    const change = (what, done, operation) => ({
+        path: pathOf("reminders", {name: topic}),
+        body: {state: "failed", search: search ?? "", change: what},
+        result: ({count}) => `${plural(count, "reminder was", "reminders were")} ${done}.`,
+        ...operation,
+    });
+    return [
+        change("now", "fired", {
+            label: `Fire ${which}`,
+            title: `Fire ${which} of ${topic}`,
+            text: `${each} fires again at once, with all its attempts.`,
+        }),
+        change("cancel", "cancelled", {
+            label: `Cancel ${which}`,
+            title: `Cancel ${which} of ${topic}`,
+            text: `${each} is removed on all nodes, with its payload.`,
             destructive: true,
         }),
     ];

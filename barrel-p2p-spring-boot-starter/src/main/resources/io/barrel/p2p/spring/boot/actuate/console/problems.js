@@ -55,6 +55,7 @@ const PLACES = {
     store: {view: "data", panel: "replication"},
     sync: {view: "data", panel: "replication"},
     database: {view: "data", panel: "database"},
+    maps: {view: "data", row: "map"},
     caches: {view: "data", row: "manager"},
 };
 
@@ -68,16 +69,25 @@ export function titleOf({code}) {
 }
 
 /** The view that shows the subject of a problem, and the address of its row; null if the console does not show it. */
-export function placeOf({code, section, name}) {
+export function placeOf(problem) {
+    const {section, name} = rowOf(problem);
     const place = PLACES[section];
     if (!place) {
         return null;
     }
-    const target = place.row ? {[place.row]: name, ...FILTERS[code]} : {panel: place.panel};
+    const target = place.row ? {[place.row]: name, ...FILTERS[problem.code]} : {panel: place.panel};
     return {view: place.view, address: addressOf(place.view, target)};
 }
 
 /** The problems of one row, or of a whole section. */
 export function problemsOf(answers, section, name) {
-    return (answers.problems?.problems ?? []).filter((problem) => problem.section === section && (name === undefined || problem.name === name));
+    return (answers.problems?.problems ?? []).filter((problem) => {
+        const row = rowOf(problem);
+        return row.section === section && (name === undefined || row.name === name);
+    });
+}
+
+/** The problem of a live property belongs to its map. */
+function rowOf({section, name, map}) {
+    return map ? {section: "maps", name: map} : {section, name};
 }

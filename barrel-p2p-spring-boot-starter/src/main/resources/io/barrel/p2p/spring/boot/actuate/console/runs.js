@@ -19,7 +19,7 @@ export function lastRuns(subject) {
             {title: "Node", value: (run) => run.node},
             {title: "Attempt", value: (run) => `${run.attempt}`, kind: "number"},
             {title: "Result", value: ({error, givenUp}) => (error ? mark(givenUp ? "given up" : "failed", "bad") : mark("done", "good"))},
-            {title: "Error", value: shortError, kind: "cut"},
+            {title: "Error", value: shortError, kind: "below"},
         ],
         opens: `${subject}.run`,
         details: detailsOf((run) => [facts([["Error", run.error ? causes(run.error) : "none"]])]),
@@ -53,5 +53,5 @@ export function causes(error) {
 
 /** The error of a run without the package of its exception, which would fill the column. */
 export function shortError(run) {
-    return run?.error?.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "") ?? BLANK;
+    return run?.error ? message(run.error.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "")) : BLANK;
 }

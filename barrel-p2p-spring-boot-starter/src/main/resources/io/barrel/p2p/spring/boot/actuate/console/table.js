@@ -2,12 +2,15 @@
 
 import {addressWith, parameter} from "./address.js";
 import {element, focusableWhileItScrolls, render} from "./dom.js";
+import {toolbar} from "./operation.js";
 import {PAGE_SIZE, Pager} from "./pager.js";
 import {BLANK} from "./text.js";
 
 /**
  * - `columns`: [{title, value: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is
- *   "number", "code", "cut" for a text of which one line is shown, "actions", or missing.
+ *   "number", "code", "cut" for a text of which one line is shown, "below" for an error, which gets the whole width
+ *   below the other cells, "actions", or missing.
+ * - `hasToolbar`: whether a toolbar beside it says why its "actions" are missing. Otherwise the table does.
  * - `key`: item => what identifies its row.
  * - `pager`: the options of a {@link Pager}, if the list can be long; `text`: item => what is searched, by default the
  *   key.
@@ -21,6 +24,7 @@ export class Table {
     #head;
     #body = element("tbody", {role: "rowgroup"});
     #missing = element("p", {class: "remark"});
+    #noButtons = element("div", {class: "toolbar"});
     #rows = new Map();
     #open = null;
 
@@ -31,10 +35,14 @@ export class Table {
         const title = (column) => element("th", {scope: "col", role: "columnheader", class: column.kind ?? null},
             element("span", {class: column.kind === "actions" ? "unseen" : null}, column.title));
         this.#head = element("thead", {role: "rowgroup", hidden: ""}, element("tr", {role: "row"}, ...columns.map(title)));
-        const region = element("div", {class: "scroll"},
-            element("table", {role: "table"}, element("caption", {}, caption), this.#head, this.#body));
+        const table = element("table", {role: "table"}, element("caption", {}, caption), this.#head, this.#body);
+        if (columns.some(({kind}) => kind === "below")) {
+            table.className = "two-lines";
+            table.style.setProperty("--columns", columns.length - 1);
+        }
+        const region = element("div", {class: "scroll"}, table);
         focusableWhileItScrolls(region, caption);
-        this.element = element("div", {class: "list"}, this.#pager?.element ?? "", this.#missing, region);
+        this.element = element("div", {class: "list"}, this.#pager?.element ?? "", this.#missing, region, this.#noButtons);
         this.#show([], {}, "Loading…");
     }
 
@@ -79,7 +87,7 @@ export class Table {
 
     /** If the element with the focus is gone afterwards, the focus goes to the panel. */
     #show(items, answers, empty) {
-        const {columns, key} = this.#options;
+        const {columns, key, hasToolbar} = this.#options;
         const focused = document.activeElement;
         const hadFocus = this.#body.contains(focused);
         const opened = this.#openKey();
@@ -95,6 +103,8 @@ export class Table {
         this.#arrange(rows.length > 0 ? rows
             : [element("tr", {role: "row"}, element("td", {role: "cell", class: "none", colspan: columns.length}, empty))]);
         this.#open?.details.update(openItem, answers);
+        const explains = !hasToolbar && rows.length > 0 && columns.some(({kind}) => kind === "actions");
+        render(this.#noButtons, ...(explains ? toolbar(answers) : []));
         if (hadFocus && !focused.isConnected) {
             this.element.closest(".panel").focus({preventScroll: true});
         }
