@@ -1,7 +1,7 @@
 // Shows the node's data on the page, and sends its requests.
 
 import {announce, byId, clock, code, element, fillTable, focusableWhileItScrolls, mark, millis, setText} from "./dom.js";
-import {follow, heard, Refused, request, send, silent} from "./node.js";
+import {explain, follow, heard, Refused, request, send, silent} from "./node.js";
 import {showPicture, uploadPicture} from "./pictures.js";
 import {showReminders} from "./reminders.js";
 
@@ -67,9 +67,10 @@ function hostOf(address) {
 }
 
 /** Who leads and who runs the job, with the process to kill. */
-function showRoles(roles) {
-    byId("roles").replaceChildren(...Object.entries(roles).map(([role, member]) =>
-        element("div", {}, element("dt", {}, role), element("dd", {}, ...whoIs(member)))));
+function showRoles({leader, runner, paused}) {
+    const roles = {Leader: whoIs(leader), Job: paused ? [mark("paused"), " until an operator resumes it"] : whoIs(runner)};
+    byId("roles").replaceChildren(...Object.entries(roles).map(([role, who]) =>
+        element("div", {}, element("dt", {}, role), element("dd", {}, ...who))));
 }
 
 function whoIs(member) {
@@ -201,7 +202,7 @@ function kind(event) {
 function show(board) {
     update("node", board.node, showNode);
     const member = (name) => board.members.members.find(({node}) => node === name) ?? null;
-    update("roles", {Leader: member(board.leader), Job: member(board.reports[0]?.from)}, showRoles);
+    update("roles", {leader: member(board.leader), runner: member(board.reports[0]?.from), paused: board.jobPaused}, showRoles);
     update("reports", board.reports, showReports);
     update("members", {...board.members, leader: board.leader}, showMembers);
     update("messages", board.messages, showMessages);
@@ -276,7 +277,7 @@ async function post(submitted) {
             }
             answerPost("");
         } catch (failure) {
-            answerPost(`Not posted: ${failure.message}.`, failure.inputIsWrong === true ? sent : null);
+            answerPost(explain("posted", failure), failure.inputIsWrong === true ? sent : null);
         } finally {
             posting = false;
         }
@@ -312,7 +313,7 @@ async function switchSale() {
     try {
         await send("PUT", "api/features/sale", byId("sale").checked);
     } catch (failure) {
-        problem = `Not switched: ${failure.message}.`;
+        problem = explain("switched", failure);
         // The switch then shows again what the node says.
         lastSaid.delete("sale");
         lookSoon();

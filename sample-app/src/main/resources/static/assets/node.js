@@ -35,13 +35,27 @@ export async function request(path, patienceMillis = PATIENCE_MILLIS, options = 
     return text === "" ? null : JSON.parse(text);
 }
 
-/** Sends a request with a value as JSON. */
-export function send(method, path, value) {
-    return request(path, PATIENCE_MILLIS, {
-        method,
-        headers: {"Content-Type": "application/json"},
-        body: JSON.stringify(value),
-    });
+/** The node did not answer a change, which it may have made or may still make. */
+class Unconfirmed extends Error {}
+
+/** Sends a change, with a value as JSON. */
+export async function send(method, path, value) {
+    try {
+        return await request(path, PATIENCE_MILLIS, {
+            method,
+            headers: {"Content-Type": "application/json"},
+            body: JSON.stringify(value),
+        });
+    } catch (failure) {
+        throw failure instanceof Refused ? failure : new Unconfirmed(failure.message);
+    }
+}
+
+/** What to say about a change that has failed. `done` says what it was to do, such as "posted". */
+export function explain(done, failure) {
+    return failure instanceof Unconfirmed
+        ? `The outcome is unknown: ${failure.message}. Check whether it was ${done} before you try again.`
+        : `Not ${done}: ${failure.message}.`;
 }
 
 function reason(text) {

@@ -1,7 +1,7 @@
 // Sets reminders, and shows and cancels those that wait.
 
 import {byId, element, setText} from "./dom.js";
-import {send} from "./node.js";
+import {explain, send} from "./node.js";
 
 /** The next one first. Those that are shown already are kept, because a button in them may have the focus. */
 export function showReminders(reminders) {
@@ -25,7 +25,12 @@ export function showReminders(reminders) {
 
 function waiting({id, at, text}, key) {
     const button = element("button", {type: "button", "aria-label": `Cancel: ${text}`}, "Cancel");
-    button.addEventListener("click", () => cancel(id));
+    button.addEventListener("click", ({detail: clicks}) => {
+        // The second click of a double click may hit the next reminder, which has moved up.
+        if (clicks <= 1 && button.ariaDisabled !== "true") {
+            cancel(id, button);
+        }
+    });
     return element("li", {"data-key": key},
         element("time", {datetime: at}, new Date(at).toLocaleString()),
         button,
@@ -51,7 +56,7 @@ async function remind(submitted) {
             input.value = input.value === text ? "" : input.value;
             answer("The reminder is set.");
         } catch (failure) {
-            answer(`Not set: ${failure.message}.`, true, failure.inputIsWrong === true ? input : null);
+            answer(explain("set", failure), true, failure.inputIsWrong === true ? input : null);
         } finally {
             setting = false;
         }
@@ -68,12 +73,14 @@ function chosen() {
     return at > new Date() ? {at: at.toISOString()} : null;
 }
 
-async function cancel(id) {
+async function cancel(id, button) {
+    button.ariaDisabled = "true";
     try {
         const was = await send("DELETE", `api/reminders/${encodeURIComponent(id)}`);
-        answer(was === "RUNNING" || was === "NOT_FOUND" ? "Too late: the reminder has come." : "The reminder is cancelled.");
+        answer(was === "RUNNING" || was === "NOT_FOUND" ? "Too late: the reminder has come, or was cancelled before." : "The reminder is cancelled.");
     } catch (failure) {
-        answer(`Not cancelled: ${failure.message}.`, true);
+        button.ariaDisabled = "false";
+        answer(explain("cancelled", failure), true);
     }
 }
 

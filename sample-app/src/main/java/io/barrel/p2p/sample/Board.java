@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the members of the cluster
  * @param leader the node that leads; null while nobody does
  * @param reports what the job has reported last, newest first
+ * @param jobPaused whether an operator has paused the job
  * @param sale whether prices are lower
  * @param reminders those that are to come, the next one first
  * @param messages the message board, oldest first
@@ -29,6 +30,7 @@ record Board(
         Members members,
         @Nullable String leader,
         List<Reports.Report> reports,
+        boolean jobPaused,
         boolean sale,
         List<ReminderBoard.Waiting> reminders,
         List<Message> messages,
@@ -53,6 +55,9 @@ record Board(
                         .map(leader -> leader.node().value())
                         .orElse(null),
                 reports,
+                node.schedules().jobs().stream()
+                        .anyMatch(job -> job.name().equals(Reports.JOB)
+                                && job.pausedSince().isPresent()),
                 sale,
                 reminders,
                 messages,

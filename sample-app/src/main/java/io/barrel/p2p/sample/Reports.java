@@ -17,6 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 class Reports {
 
+    static final String JOB = "report";
     static final int CAPACITY = 8;
 
     private static final String TOPIC = "reports";
@@ -33,7 +34,7 @@ class Reports {
     }
 
     /** If it throws, it is tried again; if this node dies, another one runs it. */
-    @P2pScheduled(name = "report", fixedRate = "2s")
+    @P2pScheduled(name = JOB, fixedRate = "2s")
     void count(Occurrence occurrence) {
         int alive = node.roster().count(MemberStatus.ALIVE);
         template.publish(TOPIC, new Count(occurrence.scheduledFor(), alive))

@@ -339,7 +339,7 @@ class BoardPageIT extends BrowserTest {
         browser().network(false);
         awaitPage(() -> assertThat(page.status()).matches("No answer since " + TIME));
         page.post("patience");
-        awaitPage(() -> assertThat(page.problem()).isEqualTo("Not posted: the node does not answer."));
+        awaitPage(() -> assertThat(page.problem()).startsWith("The outcome is unknown: the node does not answer."));
         assertThat(page.written()).isEqualTo("patience");
         assertThat(page.field().getDomAttribute("aria-invalid"))
                 .as("the text is right")

@@ -35,7 +35,7 @@ class FromPageToPageIT extends BrowserTest {
     void start(@TempDir Path directory) {
         Nodes started = new Nodes(directory, "FromPageToPageIT");
         nodes = started;
-        one = started.startOnAnyPort(Nodes.PATIENT);
+        one = started.startOnAnyPort(Nodes.PATIENT, "--management.endpoint.p2p.access=unrestricted");
         other = started.startOnAnyPort(Nodes.PATIENT);
         Nodes.awaitMesh(List.of(one, other));
     }
@@ -106,6 +106,71 @@ class FromPageToPageIT extends BrowserTest {
                 assertThat(page.waiting()).isEmpty();
             });
         }
+    }
+
+    @Test
+    void doubleClickCancelsOneReminder() {
+        BoardPage page = open(one);
+        for (String text : List.of("first", "second")) {
+            page.remind(text, "in an hour");
+            awaitPage(() -> assertThat(page.waiting()).endsWith(text));
+        }
+
+        // Twice before the node has answered, and once more on the reminder that has moved up.
+        assertThat(cancellations(1, 2, 0)).isOne();
+        awaitPage(() -> {
+            assertThat(page.waiting()).containsExactly("second");
+            assertThat(page.aboutReminder()).isEqualTo("The reminder is cancelled.");
+        });
+        assertThat(cancellations(2)).isZero();
+
+        assertThat(cancellations(1)).isOne();
+        awaitPage(() -> assertThat(page.waiting()).isEmpty());
+    }
+
+    /** Clicks on the first Cancel with those click counts, where 0 is the keyboard's. Returns the requests sent. */
+    private int cancellations(Integer... counts) {
+        return Integer.parseInt(String.valueOf(browser().run("""
+                const original = fetch;
+                let requests = 0;
+                window.fetch = (...all) => (requests++, original(...all));
+                const button = document.querySelector("#waiting button");
+                arguments[0].forEach(detail => button.dispatchEvent(new MouseEvent("click", {detail})));
+                window.fetch = original;
+                return requests;
+                """, List.of(counts))));
+    }
+
+    @Test
+    void outcomeOfAChangeThatTimesOutIsUnknown() {
+        BoardPage page = open(one);
+        browser().run("""
+                const original = fetch;
+                window.fetch = (path, options) => (options.method
+                    ? Promise.reject(new DOMException("signal timed out", "TimeoutError"))
+                    : original(path, options));
+                """);
+
+        page.post("hello");
+        page.remind("tea", "in an hour");
+        browser().find(By.id("sale")).click();
+
+        awaitPage(() -> assertThat(
+                        List.of(page.problem(), page.aboutReminder(), browser().text("#sale-status")))
+                .allMatch(said -> said.startsWith("The outcome is unknown: the node does not answer.")));
+    }
+
+    @Test
+    void pausedJobIsShownAsPaused() {
+        BoardPage page = open(other);
+
+        assertThat(one.post("/actuator/p2p/schedules/report?change=pause").statusCode())
+                .isEqualTo(200);
+        awaitPage(() -> assertThat(page.fact("once", "Job")).startsWith("paused"));
+
+        assertThat(one.post("/actuator/p2p/schedules/report?change=resume").statusCode())
+                .isEqualTo(200);
+        awaitPage(() -> assertThat(page.fact("once", "Job")).contains("process"));
     }
 
     @Test
