@@ -10,28 +10,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueuedCompletion implements Runnable {
 
-    private static final Runnable TAKEN = () -> {};
-
-    /** Null while the call is in progress. */
+    /** Null while the call is in progress, and when a thread has taken it. */
     private final AtomicReference<@Nullable Runnable> completion = new AtomicReference<>();
+
+    private volatile boolean isTaken;
 
     void set(Runnable queued) {
         completion.set(queued);
     }
 
     boolean isTaken() {
-        return completion.get() == TAKEN;
+        return isTaken;
     }
 
     boolean isQueued() {
-        return completion.get() != null && !isTaken();
+        return completion.get() != null;
     }
 
-    /** Runs the completion, unless another thread has taken it. Afterwards, none can be taken. */
+    /** Runs the completion, unless another thread has taken it.  */
     @Override
     public void run() {
-        Runnable queued = completion.getAndSet(TAKEN);
+        Runnable queued = completion.getAndSet(null);
         if (queued != null) {
+            isTaken = true;
             queued.run();
         }
     }

@@ -28,8 +28,8 @@ public interface EvictionBus {
     long millis();
 
     /**
-     * The {@linkplain #millis time} from which no cached value may be served, because the node seems to be paused or its
-     * caches are about to be cleared; {@link Long#MAX_VALUE} if there is none. The node keeps postponing it.
+     * The {@linkplain #millis time} from which no cached value may be served, because the node seems to be paused or
+     * its caches are about to be cleared; {@link Long#MAX_VALUE} if there is none. The node keeps postponing it.
      */
     long validUntil();
 }
