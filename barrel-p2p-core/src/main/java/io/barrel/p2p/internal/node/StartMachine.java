@@ -64,6 +64,7 @@ final class StartMachine implements StartPort {
     private boolean isEmpty;
     private boolean hasServedWithoutEntries;
     private boolean hadPeers;
+    private boolean mayJoinManually;
     private boolean areTablesCurrent = true;
 
     /** Whether the node has given up waiting without any data, and DNS has not listed it as ready yet. */
@@ -86,6 +87,7 @@ final class StartMachine implements StartPort {
         this.wallMillis = wallMillis;
         this.latest = conditions.recorded().orElse(LastMembers.UNKNOWN);
         this.wasInService = latest.at() != 0;
+        this.mayJoinManually = conditions.joinedManually();
         this.pods = conditions.usesReadyName() ? ReadyPods.UNKNOWN : null;
         this.status = new StartStatus(null, false, false, config.forceStart(), expectsDials(), false);
     }
@@ -104,6 +106,8 @@ final class StartMachine implements StartPort {
             isEmpty = conditions.recorded().isEmpty() && all(view -> !view.hasData() || !view.hasLineage());
             hasServedWithoutEntries =
                     conditions.recorded().isPresent() && all(view -> !view.hasData() && view.entries() == 0);
+            // A directory of release 9 does not say how its node has found its members.
+            mayJoinManually |= hadMembers() && !wasInService && any(SyncView::hasData);
             // A clock that was ahead must not make this record the latest for ever.
             latest = new LastMembers(Math.min(latest.at(), wallMillis.getAsLong()), latest.names());
             review();
@@ -209,7 +213,7 @@ final class StartMachine implements StartPort {
         isTentative &= pods == null || !(pods.listsSelf() && pods.hasUnreachedReadyPod());
         // A node without data that does not wait needs no exit, and must not take one for the others.
         boolean hasExit = usesData() || pods != null;
-        boolean needsJoin = conditions.joinedManually() && seeds != null && !seeds.hasOthers() && !seeds.listsSelf();
+        boolean needsJoin = mayJoinManually && seeds != null && !seeds.hasOthers() && !seeds.listsSelf();
         boolean timedOut = hasExit
                 && (Duration.ofMillis(waitedMillis).compareTo(config.bootstrapTimeout()) >= 0
                         || (needsJoin && waitedMillis >= JOIN_CALL_MILLIS));
@@ -284,7 +288,7 @@ final class StartMachine implements StartPort {
     }
 
     private boolean expectsDials() {
-        return hadMembers() && !hadPeers && !conditions.joinedManually();
+        return hadMembers() && !hadPeers && !mayJoinManually;
     }
 
     private boolean hadMembers() {

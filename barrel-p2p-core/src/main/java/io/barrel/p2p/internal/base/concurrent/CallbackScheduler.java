@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.base.concurrent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +36,7 @@ public final class CallbackScheduler implements CallSite {
     /** A completion is overdue at the second tick that finds it waiting. */
     static final long TICK_MILLIS = 10;
 
-    /** While callbacks do return, workers are added only up to this number, because they may compete for the CPU. */
+    /** While callbacks do return, workers are added only if fewer are runnable, because those compete for the CPU. */
     private static final int MAX_BUSY = 64;
 
     private final ExecutorService executor;
@@ -43,9 +45,12 @@ public final class CallbackScheduler implements CallSite {
     /** Also has the batches that workers have begun, so that others can take over. */
     private final Deque<CompletionBatch> queue = new ArrayDeque<>();
 
+    /** The threads of the workers that were added. */
+    private final Set<Thread> added = ConcurrentHashMap.newKeySet();
+
     private final int maxBlocked;
     private int workers;
-    private int limit = WORKERS;
+    private volatile int limit = WORKERS;
     private long batches;
     private long ticks;
 
@@ -144,11 +149,18 @@ public final class CallbackScheduler implements CallSite {
 
     private void work(CompletionBatch first) {
         CompletionBatch batch = first;
+        boolean isAdded = limit > WORKERS;
         try {
+            if (isAdded) {
+                added.add(Thread.currentThread());
+            }
             for (; batch != null; batch = takeOrEnd()) {
                 run(batch);
             }
         } finally {
+            if (isAdded) {
+                added.remove(Thread.currentThread());
+            }
             if (batch != null) {
                 onWorkerEnded(batch);
                 startWorkers();
@@ -202,19 +214,26 @@ public final class CallbackScheduler implements CallSite {
         return queue.peek();
     }
 
-    /** @param step how many workers to add if no completion has begun */
+    /** @param step how many workers to add at most */
     private void tick(int step) {
         synchronized (this) {
             ticks++;
             isTicking = false;
             CompletionBatch oldest = oldest();
             if (oldest != null && isOverdue(oldest)) {
-                int wanted = progress && !isFinished ? Math.min(MAX_BUSY, workers + 1) : workers + step;
-                limit = Math.max(limit, Math.min(wanted, 2 * maxBlocked));
+                int most = !progress || isFinished ? 2 * maxBlocked : isBusy() ? 0 : maxBlocked;
+                limit = Math.max(limit, Math.min(workers + step, most));
             }
             progress = false;
         }
         startWorkers();
+    }
+
+    private boolean isBusy() {
+        return added.stream()
+                        .filter(thread -> thread.getState() == Thread.State.RUNNABLE)
+                        .count()
+                >= MAX_BUSY;
     }
 
     /**

@@ -3,9 +3,11 @@ package io.barrel.p2p.internal.base.concurrent;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,23 @@ public class NodeFuture<T> extends CompletableFuture<T> {
         NodeFuture<U> derived = new NodeFuture<>();
         derived.dependOn(this);
         return derived;
+    }
+
+    /** The result depends on this future's call at first, and then on that of the stage that the function returns. */
+    @Override
+    public <U> CompletableFuture<U> thenCompose(Function<? super T, ? extends CompletionStage<U>> function) {
+        Objects.requireNonNull(function);
+        QueuedCompletion either = new QueuedCompletion();
+        either.delegateTo(source);
+        CompletableFuture<U> composed = super.thenCompose(value -> {
+            CompletionStage<U> next = function.apply(value);
+            either.delegateTo(next instanceof NodeFuture<U> future ? future.source : null);
+            return next;
+        });
+        if (composed instanceof NodeFuture<U> future) {
+            future.source = either;
+        }
+        return composed;
     }
 
     @Override
@@ -100,7 +119,7 @@ public class NodeFuture<T> extends CompletableFuture<T> {
     }
 
     /**
-     * Waits while the underlying call has not completed, but at most for that time or until an interrupt. Runs a
+     * Waits until this future is done, but at most for that time or until an interrupt. Runs a
      * completion that has stayed queued between two looks, and so only when all workers are blocked.
      */
     private void await(long nanos) {
@@ -112,11 +131,13 @@ public class NodeFuture<T> extends CompletableFuture<T> {
             QueuedCompletion call = source;
             if (queued != null) {
                 queued.run();
-            } else if (call == null || call.isTaken()) {
+                slice = MIN_SLICE_NANOS;
+            }
+            if (call == null) {
                 awaitOnce(left);
                 return;
             }
-            queued = call != null && call.isQueued() ? call : null;
+            queued = call.queued();
             long startNanos = System.nanoTime();
             awaitOnce(Math.min(slice, left));
             left -= System.nanoTime() - startNanos;

@@ -10,21 +10,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueuedCompletion implements Runnable {
 
+    private static final int MAX_DEPTH = 100_000;
+
     /** Null while the call is in progress, and when a thread has taken it. */
     private final AtomicReference<@Nullable Runnable> completion = new AtomicReference<>();
 
-    private volatile boolean isTaken;
+    /** Of a composed stage: that of the call on which it depends at present; otherwise null. */
+    private volatile @Nullable QueuedCompletion delegate;
 
     void set(Runnable queued) {
         completion.set(queued);
     }
 
-    boolean isTaken() {
-        return isTaken;
+    void delegateTo(@Nullable QueuedCompletion other) {
+        delegate = other;
     }
 
-    boolean isQueued() {
-        return completion.get() != null;
+    /** This one or a delegate, if its completion is queued; otherwise null. */
+    @Nullable
+    QueuedCompletion queued() {
+        QueuedCompletion last = this;
+        // Bounded, because a stage may be composed of itself.
+        for (int depth = 0; depth < MAX_DEPTH; depth++) {
+            QueuedCompletion next = last.delegate;
+            if (next == null) {
+                break;
+            }
+            last = next;
+        }
+        return last.completion.get() == null ? null : last;
     }
 
     /** Runs the completion, unless another thread has taken it.  */
@@ -32,7 +46,7 @@ final class QueuedCompletion implements Runnable {
     public void run() {
         Runnable queued = completion.getAndSet(null);
         if (queued != null) {
-            isTaken = true;
+
             queued.run();
         }
     }

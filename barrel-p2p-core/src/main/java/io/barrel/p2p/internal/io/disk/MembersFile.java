@@ -128,13 +128,17 @@ public record MembersFile(DataDirectory data) {
         }
     }
 
-    /** Whether the last run has {@linkplain #markManualJoin recorded} such a call. Deletes that record. */
-    public boolean takeManualJoin() {
+    /** Whether such a call is {@linkplain #markManualJoin on record}. */
+    public boolean hasManualJoin() {
+        return Files.exists(data.path().resolve(MANUAL_JOIN));
+    }
+
+    /** Deletes the record of such a call. */
+    public void forgetManualJoin() {
         try {
-            return Files.deleteIfExists(data.path().resolve(MANUAL_JOIN));
+            Files.deleteIfExists(data.path().resolve(MANUAL_JOIN));
         } catch (IOException e) {
             warn(e);
-            return false;
         }
     }
 

@@ -105,6 +105,10 @@ public final class NodeContext {
     final EventDispatcher events;
     final CompletionBatcher completions;
     private final boolean joinedManually;
+
+    /** Whether the application has called {@code Membership.join} in this run. */
+    volatile boolean joinsManually;
+
     final LoopCallQueue requests;
 
     /**
@@ -142,7 +146,7 @@ public final class NodeContext {
             checkAgainstDatabase(node, random);
             directoryOwner.claim(tableOwner);
             MembersFile members = new MembersFile(data);
-            this.joinedManually = members.takeManualJoin();
+            this.joinedManually = members.hasManualJoin();
             // A node whose store was damaged is not the one that has all data.
             this.lastMembers = members.read(node)
                     .filter(last ->

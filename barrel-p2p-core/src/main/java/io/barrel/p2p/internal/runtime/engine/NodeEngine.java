@@ -579,6 +579,7 @@ public final class NodeEngine
     @Override
     public void expectJoinAtNextStart() { // A call that only undoes a leave is not repeated.
         if (info().state() != NodeState.LEFT) {
+            context.joinsManually = true;
             Tasks.executeOrDrop(context.threads.disk, new MembersFile(context.data)::markManualJoin);
         }
     }

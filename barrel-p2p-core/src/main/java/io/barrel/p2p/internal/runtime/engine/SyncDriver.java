@@ -108,6 +108,9 @@ final class SyncDriver implements StorageEffects {
         this.cutOff = cutOff;
         this.membersFile = new MembersFile(context.data);
         this.saveMembers = new CoalescingTask(context.threads.disk, () -> {
+            if (!context.joinsManually) {
+                membersFile.forgetManualJoin();
+            }
             if (!context.data.isDeleted()) {
                 Optional.ofNullable(members).ifPresentOrElse(membersFile::write, membersFile::delete);
             }

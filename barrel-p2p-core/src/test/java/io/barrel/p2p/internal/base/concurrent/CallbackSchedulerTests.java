@@ -105,6 +105,8 @@ class CallbackSchedulerTests {
                         .thenApply(length -> length + 1)
                         .join())
                 .isEqualTo(5);
+        assertThat(call().thenCompose(first -> call()).thenApply(String::length).join())
+                .isEqualTo(4);
         assertThat(ended).hasValue(0);
     }
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
@@ -13,10 +14,17 @@ final class NodeEventMulticaster extends SimpleApplicationEventMulticaster {
     static NodeEventMulticaster of(AbstractApplicationContext context) {
         NodeEventMulticaster listeners = new NodeEventMulticaster();
         listeners.setBeanFactory(context.getBeanFactory());
-        context.getApplicationListeners().forEach(listeners::addApplicationListener);
-        for (String bean : context.getBeanNamesForType(ApplicationListener.class, true, false)) {
+        // These are the only public methods that list what Spring's multicaster has. They remove nothing here.
+        ApplicationEventMulticaster spring = context.getBean(
+                AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME, ApplicationEventMulticaster.class);
+        spring.removeApplicationListeners(listener -> {
+            listeners.addApplicationListener(listener);
+            return false;
+        });
+        spring.removeApplicationListenerBeans(bean -> {
             listeners.addApplicationListenerBean(bean);
-        }
+            return false;
+        });
         return listeners;
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -147,6 +148,18 @@ class P2pEventPublicationTests {
         events.shutdown();
 
         assertThat(kept).containsExactly(true);
+    }
+
+    @Test
+    void destroyedListenerGetsNoEvents() {
+        List<Object> received = new CopyOnWriteArrayList<>();
+        runner.withBean("listener", ApplicationListener.class, () -> ApplicationListener.forPayload(received::add))
+                .run(context -> {
+                    ((DefaultListableBeanFactory) context.getBeanFactory()).removeBeanDefinition("listener");
+                    mock.publish(new PeerDown(MockNode.ACTIVE, DownReason.GRACEFUL));
+                });
+
+        assertThat(received).isEmpty();
     }
 
     @Test
