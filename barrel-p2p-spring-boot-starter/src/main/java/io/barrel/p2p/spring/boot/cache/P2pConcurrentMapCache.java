@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.core.serializer.support.SerializationDelegate;
 
@@ -17,7 +18,7 @@ final class P2pConcurrentMapCache extends ConcurrentMapCache implements CacheHan
                 local.getName(),
                 local.getNativeCache(),
                 local.isAllowNullValues(),
-                local.isStoreByValue() ? new SerializationDelegate(null) : null);
+                local.isStoreByValue() ? new SerializationDelegate(Cache.class.getClassLoader()) : null);
         this.handle = handle;
     }
 
