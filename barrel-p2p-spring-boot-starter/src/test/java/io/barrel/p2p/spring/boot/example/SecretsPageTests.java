@@ -54,6 +54,7 @@ class SecretsPageTests {
         try (NodeApplication node = start(data);
                 NodeApplication peer = start(directory.resolve("peer"), "barrel.p2p.contact-nodes=" + node.contact())) {
             await().atMost(AWAIT_TIMEOUT).until(() -> node.sees(peer) && peer.sees(node));
+            node.node().membership().join(peer.contact());
             node.send("POST", "/p2p/rotate/identity", null);
             node.send("POST", "/p2p/rotate/certificate", null);
             node.node()
@@ -62,6 +63,7 @@ class SecretsPageTests {
             node.send("POST", "/p2p/revocations/gone@elsewhere", "{\"reason\":\"a test\"}");
             node.node().schedules().schedule("job", Recurrence.every(Duration.ofHours(1)), occurrence -> {});
             await().atMost(AWAIT_TIMEOUT).until(() -> node.node().store().entries() == 1);
+            await().atMost(AWAIT_TIMEOUT).until(() -> Files.exists(data.resolve("node.manual-join")));
 
             for (Path file : finishedFiles(data)) {
                 String name = file.equals(data) ? "." : data.relativize(file).toString();

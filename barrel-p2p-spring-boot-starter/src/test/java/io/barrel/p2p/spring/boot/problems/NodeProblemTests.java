@@ -10,6 +10,7 @@ import java.util.List;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.context.annotation.Bean;
 
 /** The problems of a node, its neighbours and its application. */
@@ -146,7 +147,7 @@ class NodeProblemTests extends ProblemRows {
 
         @Bean
         CacheManager prices() {
-            return new ConcurrentMapCacheManager();
+            return new CompositeCacheManager(new ConcurrentMapCacheManager());
         }
     }
 

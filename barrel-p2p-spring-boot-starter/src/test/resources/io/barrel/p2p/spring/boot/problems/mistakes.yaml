@@ -727,7 +727,7 @@
 - mistake: Settings by cache meet the application's own cache manager
   source: https://github.com/stepio/coffee-boots/issues/138
   annotations: '@EnableCaching'
-  properties: barrel.p2p.cache.caches.prices.expire-after-write=5m
+  properties: barrel.p2p.cache.caches.prices.maximum-size=5
   code: |-
     @Bean CacheManager own() {
       var manager = new org.springframework.cache.caffeine.CaffeineCacheManager();
@@ -735,12 +735,12 @@
     }
     @Cacheable("prices") public int price(String item) { saw(item); return 1; }
     public CompletionStage<?> use() { return CompletableFuture.completedFuture(bean(App.class).price("book")); }
-  works: '((com.github.benmanes.caffeine.cache.Cache<?, ?>) bean(CacheManager.class).getCache("prices").getNativeCache()).policy().expireAfterWrite().isPresent()'
+  works: '((com.github.benmanes.caffeine.cache.Cache<?, ?>) bean(CacheManager.class).getCache("prices").getNativeCache()).policy().eviction().isPresent()'
   cause: it applies only to a P2pCacheManager
   advice: configure the caches in the application's own cache manager
   fix:
-    caches.prices.expire-after-write=5m: wrap=true
-    '  return manager;': "  manager.setCacheSpecification(\"expireAfterWrite=5m\");\n  return manager;"
+    caches.prices.maximum-size=5: wrap=true
+    '  return manager;': "  manager.setCacheSpecification(\"maximumSize=5\");\n  return manager;"
 
 - mistake: The settings of a cache leave out a level
   source: https://github.com/spring-projects/spring-boot/issues/10795
