@@ -49,7 +49,12 @@ public class RosterBenchmark {
     private Roster roster() {
         List<RosterSelf> alive = names.stream()
                 .map(name -> new RosterSelf(
-                        name, EPOCH << 16, new PeerAddress("10.1.2.3", 9_100), Map.of("zone", "eu-central-1a"), null, 0))
+                        name,
+                        EPOCH << 16,
+                        new PeerAddress("10.1.2.3", 9_100),
+                        Map.of("zone", "eu-central-1a"),
+                        null,
+                        0))
                 .toList();
         RosterReplica replica = new RosterReplica(
                 alive.get(0),
