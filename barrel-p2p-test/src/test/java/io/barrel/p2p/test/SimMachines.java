@@ -76,7 +76,7 @@ final class SimMachines {
                 node.random(),
                 node.protocolRandom(),
                 new NodeMemory(Long.MAX_VALUE, dataBytes),
-                new StartConditions(network.disk(node).members(), false, exemption, false, () -> DataUse.USED));
+                new StartConditions(network.disk(node).members(), false, false, exemption, false, () -> DataUse.USED));
         NodeMachine machine = new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, driver);
         if (fullStack.prefilledRosters()) {
             machine.roster().install(fullRoster(fullStack));

@@ -297,6 +297,19 @@ class StartRuleTests {
     }
 
     @Test
+    void failedDialsDoNotCountAsServiceWithoutEntries() {
+        startThreeThatDialAFourth();
+        next = node -> node.contactNodes(List.of(address(4))).auth(cookie("mistyped"));
+        cluster.add().p2p().declare(DataUse.POSSIBLE);
+        cluster.advance(MINUTE);
+
+        restart(3);
+        cluster.advance(MINUTE);
+
+        assertThat(hasStarted(3)).isFalse();
+    }
+
+    @Test
     void forceStartEndsARefusalAndTheWaitOfOthersAndIsAProblem() {
         start(1, (node, index) -> {});
         next = node -> node.auth(cookie("other")).contactNodes(List.of(address(1), address(3)));

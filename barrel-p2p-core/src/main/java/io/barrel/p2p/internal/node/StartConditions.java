@@ -8,12 +8,14 @@ import java.util.function.Supplier;
  * What a node knows at its start, for the {@link StartRule}.
  *
  * @param recorded what its data directory says about its members; empty if it says nothing
+ * @param hasServed whether it has been in service with that directory
  * @param joinedManually whether the application called {@code Membership.join} in the node's last run
  * @param usesReadyName whether {@link ReadyPods} will arrive
  * @param dataUse may change while the node starts
  */
 public record StartConditions(
         Optional<LastMembers> recorded,
+        boolean hasServed,
         boolean joinedManually,
         Exemption exemption,
         boolean usesReadyName,

@@ -104,8 +104,9 @@ final class StartMachine implements StartPort {
             startedAt = context.now;
             reviewedAt = context.now;
             isEmpty = conditions.recorded().isEmpty() && all(view -> !view.hasData() || !view.hasLineage());
-            hasServedWithoutEntries =
-                    conditions.recorded().isPresent() && all(view -> !view.hasData() && view.entries() == 0);
+            hasServedWithoutEntries = conditions.hasServed()
+                    && conditions.recorded().isPresent()
+                    && all(view -> !view.hasData() && view.entries() == 0);
             // A directory of release 9 does not say how its node has found its members.
             mayJoinManually |= hadMembers() && !wasInService && any(SyncView::hasData);
             // A clock that was ahead must not make this record the latest for ever.

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * blocks. A worker ends when the queue is empty.
  *
  * <p>A blocked callback may wait for a completion that was queued after it. So additional workers take the newest
- * batch and the oldest in turn, and half of the threads are reserved for what arrives once the others are in use.
+ * batch and the oldest in turn, and half of the threads are reserved for what arrives once the others are in use. The
+ * last quarter of that reserve runs only nested completions: those of calls that a callback in progress has made.
  *
  * <p>Any thread may call it. Its monitor guards the queue and the counts, and is not held during a callback.
  */
@@ -44,6 +45,9 @@ public final class CallbackScheduler implements CallSite {
 
     /** Also has the batches that workers have begun, so that others can take over. */
     private final Deque<CompletionBatch> queue = new ArrayDeque<>();
+
+    /** The batches of the queue that have a nested completion. */
+    private final Deque<CompletionBatch> nested = new ArrayDeque<>();
 
     /** The threads of the workers that were added. */
     private final Set<Thread> added = ConcurrentHashMap.newKeySet();
@@ -77,8 +81,19 @@ public final class CallbackScheduler implements CallSite {
         this.maxBlocked = maxBlocked;
     }
 
-    /** Runs so many completions, each once by its index. After {@link #finish}, this thread runs them. */
-    public void execute(int size, IntConsumer completions) {
+    /** The callback that this thread is in; null if there is none. */
+    static RunningTask.@Nullable Call currentCallback() {
+        RunningTask task = RunningTask.current();
+        RunningTask.Call call = task == null ? null : task.call();
+        return call != null && call.site() instanceof CallbackScheduler ? call : null;
+    }
+
+    /**
+     * Runs so many completions, each once by its index. After {@link #finish}, this thread runs them.
+     *
+     * @param isNested whether one of them {@linkplain HandoffFuture#isNested is nested}
+     */
+    public void execute(int size, IntConsumer completions, boolean isNested) {
         CompletionBatch batch;
         boolean isLate;
         synchronized (this) {
@@ -86,6 +101,10 @@ public final class CallbackScheduler implements CallSite {
             isLate = isFinished;
             if (!isLate) {
                 queue.add(batch);
+                if (isNested) {
+                    oldest(nested);
+                    nested.add(batch);
+                }
             }
         }
         if (isLate) {
@@ -115,6 +134,9 @@ public final class CallbackScheduler implements CallSite {
 
     /** The next batch for one of so many workers; null if there is none. */
     private @Nullable CompletionBatch take(int among) {
+        if (among > 2 * maxBlocked - maxBlocked / 4 && !isFinished) {
+            return oldest(nested);
+        }
         boolean isReserve = among > maxBlocked;
         newestFirst = isReserve || (among > WORKERS && !newestFirst);
         for (Iterator<CompletionBatch> all = newestFirst ? queue.descendingIterator() : queue.iterator();
@@ -123,7 +145,7 @@ public final class CallbackScheduler implements CallSite {
             if (!batch.hasNext()) {
                 all.remove();
             } else if (isReserve && !isFinished && batch.number < reserveFrom) {
-                break;
+                return oldest(nested);
             } else if (!batch.hasWorker || isOverdue(batch)) {
                 batch.hasWorker = true;
                 return batch;
@@ -194,6 +216,8 @@ public final class CallbackScheduler implements CallSite {
     /** The limit keeps allowing for the workers that remain, because they may be blocked. */
     private synchronized void onWorkerEnded(@Nullable CompletionBatch unfinished) {
         workers--;
+        // Drops the batches that have ended, and with them their results.
+        oldest(nested);
         limit = Math.min(limit, workers + WORKERS);
         if (unfinished != null) {
             unfinished.hasWorker = false;
@@ -201,17 +225,17 @@ public final class CallbackScheduler implements CallSite {
     }
 
     private synchronized boolean beginTicking() {
-        boolean begins = !isTicking && oldest() != null;
+        boolean begins = !isTicking && oldest(queue) != null;
         isTicking |= begins;
         return begins;
     }
 
     /** The oldest batch with a completion that has not begun; null if there is none. */
-    private synchronized @Nullable CompletionBatch oldest() {
-        while (!queue.isEmpty() && !queue.element().hasNext()) {
-            queue.remove();
+    private synchronized @Nullable CompletionBatch oldest(Deque<CompletionBatch> among) {
+        while (!among.isEmpty() && !among.element().hasNext()) {
+            among.remove();
         }
-        return queue.peek();
+        return among.peek();
     }
 
     /** @param step how many workers to add at most */
@@ -219,7 +243,7 @@ public final class CallbackScheduler implements CallSite {
         synchronized (this) {
             ticks++;
             isTicking = false;
-            CompletionBatch oldest = oldest();
+            CompletionBatch oldest = oldest(queue);
             if (oldest != null && isOverdue(oldest)) {
                 int most = !progress || isFinished ? 2 * maxBlocked : isBusy() ? 0 : maxBlocked;
                 limit = Math.max(limit, Math.min(workers + step, most));
@@ -244,13 +268,13 @@ public final class CallbackScheduler implements CallSite {
         synchronized (this) {
             isFinished = true;
         }
-        for (long waited = 0; waited < graceMillis && oldest() != null; waited += TICK_MILLIS) {
+        for (long waited = 0; waited < graceMillis && oldest(queue) != null; waited += TICK_MILLIS) {
             tick(MAX_BUSY);
             if (hasWorkers()) {
                 executor.awaitTermination(TICK_MILLIS, TimeUnit.MILLISECONDS);
             } else {
                 // No thread can be started.
-                for (CompletionBatch batch = oldest(); batch != null; batch = oldest()) {
+                for (CompletionBatch batch = oldest(queue); batch != null; batch = oldest(queue)) {
                     run(batch);
                 }
             }

@@ -21,6 +21,9 @@ public class HandoffFuture<T> extends NodeFuture<T> {
 
     private final int internalStages;
 
+    /** The callback in which this future was created; null if there is none. */
+    private final RunningTask.@Nullable Call createdIn = CallbackScheduler.currentCallback();
+
     /** The waiting thread, then the completion handed to it; null if none waits. */
     private volatile @Nullable Object waiter;
 
@@ -61,6 +64,11 @@ public class HandoffFuture<T> extends NodeFuture<T> {
     /** Makes this the future of a call, for which {@link #queue} may be called. Before the application gets it. */
     public final void beginCall() {
         source = new QueuedCompletion();
+    }
+
+    /** Whether it was created in a callback that is still in progress, and so may wait for it. */
+    public final boolean isNested() {
+        return createdIn != null && createdIn.isInProgress();
     }
 
     /** The task that runs a completion, unless a thread that waits for this future or a derived one has run it. */

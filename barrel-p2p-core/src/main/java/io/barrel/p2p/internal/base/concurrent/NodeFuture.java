@@ -100,7 +100,14 @@ public class NodeFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T join() {
-        await(Long.MAX_VALUE);
+        boolean wasInterrupted = false;
+        while (!isDone()) {
+            wasInterrupted |= Thread.interrupted();
+            await(Long.MAX_VALUE);
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
         return super.join();
     }
 

@@ -30,6 +30,11 @@ public final class RunningTask {
             return task.thread;
         }
 
+        /** Whether it has not returned yet. */
+        boolean isInProgress() {
+            return task.steps.get() == number;
+        }
+
         /** What waits for this call. */
         public CallSite.Backlog backlog() {
             return site.backlog(task.executor.isSaturated());

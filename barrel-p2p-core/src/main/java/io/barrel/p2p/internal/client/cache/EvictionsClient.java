@@ -1,9 +1,12 @@
 package io.barrel.p2p.internal.client.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.Sha256;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
@@ -32,6 +35,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -119,7 +123,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     @Override
     public Subscription listen(String cache, EvictionListener listener) {
-        dispatcher.add(checkName(cache), listener);
+        dispatcher.add(NAMES.group(cache), listener);
         watch();
         return () -> dispatcher.remove(cache, listener);
     }
@@ -131,13 +135,9 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         return subscription;
     }
 
-    /**
-     * Checks the name of a cache.
-     *
-     * @throws IllegalArgumentException as {@link #listen}
-     */
-    public static String checkName(String cache) {
-        return NAMES.group(cache);
+    /** The name of a cache if that is valid, and otherwise a hash of it. */
+    public static String validName(String cache) {
+        return NAMES.isValid(cache) ? cache : HexFormat.of().formatHex(Sha256.of(cache.getBytes(UTF_8)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // if it fails, the node stops
@@ -147,12 +147,12 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     @Override
     public CompletionStage<Void> evict(String cache, KeyHash key) {
-        return send(List.of(new Eviction(checkName(cache), key)));
+        return send(List.of(new Eviction(NAMES.group(cache), key)));
     }
 
     @Override
     public CompletionStage<Void> evictAll(String cache) {
-        return send(List.of(Eviction.ofAll(checkName(cache))));
+        return send(List.of(Eviction.ofAll(NAMES.group(cache))));
     }
 
     @Override

@@ -116,6 +116,11 @@ public record MembersFile(DataDirectory data) {
         }
     }
 
+    /** Whether the node has ever been in service with this directory. */
+    public boolean hasServed() {
+        return Files.exists(data.path().resolve(NAMES));
+    }
+
     /** Records that the application has called {@code Membership.join}. */
     public void markManualJoin() {
         Path file = data.path().resolve(MANUAL_JOIN);

@@ -13,6 +13,7 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -198,9 +199,10 @@ final class OneWayBatch extends LoopTask {
         };
         Runnable alone = () -> completions.accept(0);
         if (length > 1) {
-            completeOffLoop(length, completions);
+            completeOffLoop(
+                    length, completions, Arrays.stream(all, from, from + length).anyMatch(OneWayMessage::isNested));
         } else if (all.length > 1 || !all[from].tryHandOff(alone)) {
-            completeOffLoop(alone);
+            completeOffLoop(all[from], alone);
         }
         return length;
     }

@@ -85,6 +85,7 @@ public final class NodeContext {
     final DirectoryOwnerCheck directoryOwner;
     final TableOwnerCheck tableOwner;
     private final Optional<LastMembers> lastMembers;
+    private final boolean hasServed;
 
     /** What is raised or checked here ends with this run. */
     final Problems problems;
@@ -106,7 +107,7 @@ public final class NodeContext {
     final CompletionBatcher completions;
     private final boolean joinedManually;
 
-    /** Whether the application has called {@code Membership.join} in this run. */
+    /** Whether the application has called {@code Membership.join} since this start. */
     volatile boolean joinsManually;
 
     final LoopCallQueue requests;
@@ -147,6 +148,7 @@ public final class NodeContext {
             directoryOwner.claim(tableOwner);
             MembersFile members = new MembersFile(data);
             this.joinedManually = members.hasManualJoin();
+            this.hasServed = members.hasServed();
             // A node whose store was damaged is not the one that has all data.
             this.lastMembers = members.read(node)
                     .filter(last ->
@@ -233,6 +235,7 @@ public final class NodeContext {
         }
         return new StartConditions(
                 lastMembers,
+                hasServed,
                 joinedManually,
                 exemption,
                 shared.options(ReadyName.class).isPresent(),

@@ -46,19 +46,19 @@ public final class CompletionBatcher {
     }
 
     /**
-     * Runs at most {@link #BATCH} completions by their indexes, at the end of the current batch at the latest. Any
-     * thread.
+     * Runs at most {@link #BATCH} completions by their indexes, at the end of the current batch at the latest.
+     * Nested ones are a batch of their own. Any thread.
      */
-    void add(int size, IntConsumer completions) {
-        if (!loop.inLoop()) {
-            scheduler.execute(size, completions);
+    void add(int size, IntConsumer completions, boolean isNested) {
+        if (isNested || !loop.inLoop()) {
+            scheduler.execute(size, completions, isNested);
             return;
         }
         if (pending.size() + size > BATCH) {
             flush();
         }
         if (pending.isEmpty() && (depth == 0 || size == BATCH)) {
-            scheduler.execute(size, completions);
+            scheduler.execute(size, completions, false);
             return;
         }
 
@@ -79,7 +79,8 @@ public final class CompletionBatcher {
             // Removed as they run, so that a callback that waits retains no other's reply.
             scheduler.execute(
                     batch.size(),
-                    index -> Objects.requireNonNull(batch.set(index, null)).accept(index));
+                    index -> Objects.requireNonNull(batch.set(index, null)).accept(index),
+                    false);
         }
     }
 

@@ -180,7 +180,7 @@ public final class LoopCall<T> extends LoopTask {
         if (task.isDirect()) {
             completion.run();
         } else if (!future.tryHandOff(completion)) {
-            completeOffLoop(future.queue(completion));
+            completeOffLoop(future, future.queue(completion));
         }
     }
 

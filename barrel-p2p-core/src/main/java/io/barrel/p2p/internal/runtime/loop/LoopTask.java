@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.CallbackScheduler;
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +44,13 @@ public abstract class LoopTask implements Runnable {
         return first;
     }
 
-    /** Completes a future on another thread, soon.  */
-    protected final void completeOffLoop(Runnable completion) {
-        queue.completions().add(1, index -> completion.run());
+    /** Completes a future on another thread, soon. */
+    protected final void completeOffLoop(HandoffFuture<?> future, Runnable completion) {
+        completeOffLoop(1, index -> completion.run(), future.isNested());
     }
 
-    /** As {@link #completeOffLoop(Runnable)}, for so many futures by their indexes. */
-    protected final void completeOffLoop(int futures, IntConsumer completions) {
-        queue.completions().add(futures, completions);
+    /** Completes so many futures by their indexes, as {@link CallbackScheduler#execute} does. */
+    protected final void completeOffLoop(int futures, IntConsumer completions, boolean isNested) {
+        queue.completions().add(futures, completions, isNested);
     }
 }

@@ -10,14 +10,14 @@ import java.util.function.Consumer;
  */
 final class ClearSchedule {
 
-    /** How often the caches are cleared while the node is cut off.  */
-    static final long PERIOD_MILLIS = 2_000;
+    /** How often the caches are cleared while the node is cut off. */
+    private static final long PERIOD_MILLIS = 2_000;
 
     /** Crashes of members clear the caches at most this often. */
-    static final long CRASH_MILLIS = 10_000;
+    private static final long CRASH_MILLIS = 10_000;
 
     /** A node that only changes its neighbours has new ones within this time, and syncs with them. */
-    static final long GRACE_MILLIS = 1_000;
+    private static final long GRACE_MILLIS = 1_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 

@@ -24,6 +24,9 @@ public interface EvictionBus {
      */
     Subscription subscribe(Consumer<Eviction> subscriber);
 
+    /** The subscriber has begun to use that cache. */
+    default void onUsed(String cache) {}
+
     /** The node's time, in milliseconds since 1970. */
     long millis();
 

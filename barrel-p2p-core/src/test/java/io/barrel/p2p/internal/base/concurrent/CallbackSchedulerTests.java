@@ -19,6 +19,9 @@ class CallbackSchedulerTests {
 
     private static final int MAX_BLOCKED = 16;
 
+    /** The threads that run completions that are not nested. */
+    private static final int MAX_ANY = 28;
+
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final ApplicationExecutor threads =
             new ApplicationExecutor(Executors.newCachedThreadPool(), CallbackScheduler.MAX_THREADS);
@@ -63,7 +66,7 @@ class CallbackSchedulerTests {
                 .allMatch(call -> call.backlog() == CallSite.Backlog.CALLS)
                 .hasSize(MAX_BLOCKED);
 
-        scheduler.execute(1, index -> shared.complete("yes"));
+        scheduler.execute(1, index -> shared.complete("yes"), false);
 
         awaitCount(ended, 3 * 64);
     }
@@ -71,12 +74,23 @@ class CallbackSchedulerTests {
     @Test
     @SuppressWarnings("DistinctVarargsChecker") // each call returns another future
     void callbacksMayWaitInAllOf() {
-        // Queued at once, because callbacks that arrive later may use up the reserve.
-        synchronized (scheduler) {
-            run(20, 50, () -> CompletableFuture.allOf(call(), call()).join());
-        }
+        run(20, 50, () -> CompletableFuture.allOf(call(), call()).join());
 
         awaitCount(ended, 1_000);
+    }
+
+    @Test
+    void nestedCompletionsRunWhenLaterCallbacksHaveUsedUpTheReserve() {
+        CompletableFuture<Void> replies = new CompletableFuture<>();
+        Runnable callback = () -> CompletableFuture.allOf(call(replies)).join();
+        run(1, 64, callback);
+        awaitCount(begun, MAX_BLOCKED);
+        run(64, 1, callback);
+        awaitStable(begun, MAX_ANY);
+
+        replies.complete(null);
+
+        awaitCount(ended, 128);
     }
 
     @Test
@@ -98,7 +112,7 @@ class CallbackSchedulerTests {
         run(1, 64, gate::acquireUninterruptibly);
         awaitCount(begun, MAX_BLOCKED);
         run(1, 64, gate::acquireUninterruptibly);
-        awaitStable(begun, 2 * MAX_BLOCKED);
+        awaitStable(begun, MAX_ANY);
 
         assertThat(call().get(1, TimeUnit.MINUTES)).isEqualTo("done");
         assertThat(call().thenApply(String::length)
@@ -107,6 +121,9 @@ class CallbackSchedulerTests {
                 .isEqualTo(5);
         assertThat(call().thenCompose(first -> call()).thenApply(String::length).join())
                 .isEqualTo(4);
+        Thread.currentThread().interrupt();
+        assertThat(call().join()).isEqualTo("done");
+        assertThat(Thread.interrupted()).isTrue();
         assertThat(ended).hasValue(0);
     }
 
@@ -174,20 +191,28 @@ class CallbackSchedulerTests {
 
     private void run(int batches, int size, Runnable callback) {
         for (int batch = 0; batch < batches; batch++) {
-            scheduler.execute(size, index -> {
-                begun.incrementAndGet();
-                callback.run();
-                ended.incrementAndGet();
-            });
+            scheduler.execute(
+                    size,
+                    index -> {
+                        begun.incrementAndGet();
+                        callback.run();
+                        ended.incrementAndGet();
+                    },
+                    false);
         }
     }
 
     /** A call of the node, which the loop answers. */
     private CompletableFuture<String> call() {
+        return call(CompletableFuture.completedFuture(null));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it does not fail
+    private CompletableFuture<String> call(CompletableFuture<Void> reply) {
         HandoffFuture<String> result = new HandoffFuture<>(0);
         result.beginCall();
         Runnable completion = result.queue(() -> result.complete("done"));
-        loop.execute(() -> scheduler.execute(1, index -> completion.run()));
+        reply.thenRunAsync(() -> scheduler.execute(1, index -> completion.run(), result.isNested()), loop);
         return result;
     }
 

@@ -54,7 +54,7 @@ final class CacheSettings implements ApplicationListener<ApplicationReadyEvent>,
             IgnoredConfiguration.report(
                     event.getApplicationContext(),
                     "barrel.p2p.cache.caches",
-                    "barrel.p2p.cache.caches has no effect: it applies only to a P2pCacheManager, except for the expire-after-write  of a wrapped cache.",
+                    "barrel.p2p.cache.caches has no effect: it applies only to a P2pCacheManager, except for the expire-after-write of a wrapped cache.",
                     "Remove it, and configure the caches in the application's own cache manager.");
         }
     }

@@ -72,6 +72,11 @@ class CacheStore {
                 : !Boolean.FALSE.equals(ReflectionUtils.invokeMethod(containsKey, cache.getNativeCache(), key));
     }
 
+    /** Adds the value that the loader of {@code get(key, loader)} has returned. */
+    void putFromLoader(Object key, @Nullable Object value) {
+        cache.put(key, value);
+    }
+
     /** Removes a key. If the store can detect that the key has another value by now, that stays. */
     void evict(Object key, @Nullable Object value) {
         cache.evictIfPresent(key);

@@ -75,6 +75,19 @@ final class CaffeineStore extends CacheStore {
         return stored == null ? null : new SimpleValueWrapper(stored instanceof NullValue ? null : stored);
     }
 
+    /**
+     * Caffeine counts a computation as a load, from which Micrometer derives {@code cache.puts}.
+     * A subclass of the cache may do more in its {@code put}.
+     */
+    @Override
+    void putFromLoader(Object key, @Nullable Object value) {
+        if (cache.getClass() == CaffeineCache.class) {
+            values.asMap().compute(key, (same, present) -> value == null ? NullValue.INSTANCE : value);
+        } else {
+            cache.put(key, value);
+        }
+    }
+
     @Override
     void evict(Object key, @Nullable Object value) {
         values.asMap().remove(key, value == null ? NullValue.INSTANCE : value);

@@ -4,7 +4,9 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeferredEvictionBus implements EvictionBus {
 
+    /** Beyond so many waiting calls, the other nodes clear a cache instead of evicting its keys. */
+    private static final int MAX_WAITING = 10_000;
+
     private final List<Consumer<EvictionBus>> waiting = new ArrayList<>();
+    private final Set<String> overflowed = new HashSet<>();
     private volatile @Nullable EvictionBus target;
 
     synchronized void attach(EvictionBus bus) {
         waiting.forEach(call -> call.accept(bus));
         waiting.clear();
+        overflowed.forEach(cache -> bus.publish(List.of(Eviction.ofAll(cache))));
         target = bus;
     }
 
@@ -40,7 +47,22 @@ final class DeferredEvictionBus implements EvictionBus {
 
     @Override
     public void publish(List<Eviction> evictions) {
-        whenAttached(bus -> bus.publish(evictions));
+        if (target != null || !overflows(evictions.get(0).cache())) {
+            whenAttached(bus -> bus.publish(evictions));
+        }
+    }
+
+    private synchronized boolean overflows(String cache) {
+        boolean isFull = waiting.size() >= MAX_WAITING;
+        if (isFull) {
+            overflowed.add(cache);
+        }
+        return isFull;
+    }
+
+    @Override
+    public void onUsed(String cache) {
+        whenAttached(bus -> bus.onUsed(cache));
     }
 
     @Override

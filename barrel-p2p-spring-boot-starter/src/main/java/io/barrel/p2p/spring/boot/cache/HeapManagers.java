@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.cache;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ final class HeapManagers {
     /** A subclass that returns caches of its own does not count: they may be in another store, or those of a tenant. */
     static boolean includes(CacheManager manager) {
         Class<?> type = AopUtils.getTargetClass(manager);
-        while (type != null && !MANAGERS.contains(type.getName()) && !returnsCaches(type)) {
+        while (type != null && !MANAGERS.contains(type.getName()) && !returnsCaches(type) && !exposesFields(type)) {
             type = type.getSuperclass();
         }
         return type != null
@@ -39,6 +40,14 @@ final class HeapManagers {
         return Arrays.stream(ReflectionUtils.getDeclaredMethods(type))
                 .map(Method::getReturnType)
                 .anyMatch(Cache.class::isAssignableFrom);
+    }
+
+    /** A proxy does not have their values. */
+    private static boolean exposesFields(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields())
+                .anyMatch(field -> !field.isSynthetic()
+                        && !Modifier.isPrivate(field.getModifiers())
+                        && !Modifier.isStatic(field.getModifiers()));
     }
 
     private static boolean isInHeap(@Nullable Cache cache) {

@@ -72,7 +72,7 @@ final class InFlightLoads {
             value = cache.peek(key);
             if (value == null) {
                 value = loader.get();
-                cache.putLoaded(key, value.get(), newLoad.since());
+                cache.putFromLoader(key, value.get(), newLoad.since());
             }
             return value;
         } finally {
@@ -134,7 +134,7 @@ final class InFlightLoads {
         return loading.whenComplete((value, failure) -> {
             try {
                 if (value != null) {
-                    cache.putLoaded(key, value.get(), since);
+                    cache.putFromLoader(key, value.get(), since);
                 }
             } finally {
                 inFlight.remove(key, newLoad);

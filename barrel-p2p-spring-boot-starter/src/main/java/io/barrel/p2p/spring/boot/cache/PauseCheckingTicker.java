@@ -15,7 +15,7 @@ final class PauseCheckingTicker implements Ticker {
     private final EvictionBus bus;
     private volatile long checkedAt = System.nanoTime();
 
-    /** The latest {@link EvictionBus#validUntil} that was found to have passed. */
+    /** The latest {@link EvictionBus#validUntil} that has expired. */
     private volatile long passed = Long.MIN_VALUE;
 
     PauseCheckingTicker(EvictionBus bus) {

@@ -42,7 +42,7 @@ final class PlainEvictionBus implements EvictionBus {
     @Override
     public Subscription subscribe(Consumer<Eviction> only) {
         subscriber = only;
-        listen(ALL_CACHES);
+        onUsed(ALL_CACHES);
         return () -> subscriptions.values().forEach(Subscription::close);
     }
 
@@ -56,7 +56,8 @@ final class PlainEvictionBus implements EvictionBus {
         return Long.MAX_VALUE;
     }
 
-    void listen(String cache) {
+    @Override
+    public void onUsed(String cache) {
         EvictionListener listener = new EvictionListener() {
             @Override
             public void evicted(KeyHash key) {

@@ -178,11 +178,21 @@ final class SharedCache {
 
     /** Adds a value that was loaded, unless its key has changed since. */
     void putLoaded(Object key, @Nullable Object value, long since) {
+        putLoaded(key, value, since, () -> writeStore().put(key, value));
+    }
+
+    /** As {@link #putLoaded(Object, Object, long)}, for the value of a loader that the cache has called. */
+    void putFromLoader(Object key, @Nullable Object value, long since) {
+        used = true;
+        putLoaded(key, value, since, () -> readStore().putFromLoader(key, value));
+    }
+
+    private void putLoaded(Object key, @Nullable Object value, long since, Runnable put) {
         HashedKey hashed = hash(key);
         Write write = writes.begin(key, () -> recent.isChanged(hashed, null, since));
         try {
             if (!recent.isChanged(hashed, null, since)) {
-                writeStore().put(key, value);
+                put.run();
                 confirm(hashed, value, null, since);
             }
         } finally {

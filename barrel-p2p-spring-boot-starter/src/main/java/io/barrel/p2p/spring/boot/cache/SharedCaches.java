@@ -58,10 +58,7 @@ final class SharedCaches implements AutoCloseable {
         this.bus = bus;
         this.all = new TransactionalCache(new SharedCache(
                 EvictionBus.ALL_CACHES, this::publishClearAll, bus, new CacheKeys(writers, warnings), warnings));
-        this.subscription = bus.subscribe(
-                bus instanceof PlainEvictionBus
-                        ? this::onEviction
-                        : eviction -> ApplicationCode.multicast(() -> onEviction(eviction)));
+        this.subscription = bus.subscribe(eviction -> ApplicationCode.multicast(() -> onEviction(eviction)));
     }
 
     static EvictionBus busOf(Evictions evictions) {
@@ -76,16 +73,15 @@ final class SharedCaches implements AutoCloseable {
         return warnings;
     }
 
-    /** Binds a store to the cache of its name, replacing an earlier one.
+    /**
+     * Binds a store to the cache of its name, replacing an earlier one.
      *
      * @param expiry how often the store is cleared; null for the default, which applies only if its values do not
-     *     expire @throws IllegalArgumentException if the name is not valid
+     *     expire
      */
     TransactionalCache share(CacheStore store, @Nullable Duration expiry) {
-        String name = EvictionsClient.checkName(store.cache().getName());
-        if (bus instanceof PlainEvictionBus plain) {
-            plain.listen(name);
-        }
+        String name = EvictionsClient.validName(store.cache().getName());
+        bus.onUsed(name);
         TransactionalCache cache = use(name);
         cache.shared().setStore(store, expiry != null || store.expiresAfterWrite() ? expiry : Settings.DEFAULT_EXPIRY);
         return cache;
@@ -102,7 +98,7 @@ final class SharedCaches implements AutoCloseable {
 
     /** A caller that has kept the cache finds no values in it any more. */
     synchronized void remove(String name) {
-        TransactionalCache removed = used.remove(name);
+        TransactionalCache removed = used.remove(EvictionsClient.validName(name));
         if (removed != null) {
             removed.shared().setStore(new CacheStore(new NoOpCache(name)), null);
         }
@@ -166,7 +162,7 @@ final class SharedCaches implements AutoCloseable {
     boolean evict(String name, @Nullable String key) {
         TransactionalCache cache;
         synchronized (this) {
-            cache = used.get(name);
+            cache = used.get(EvictionsClient.validName(name));
         }
         if (cache == null) {
             return false;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.mock;
 
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.state.eviction.Eviction;
 import io.barrel.p2p.internal.state.eviction.EvictionBus;
@@ -36,6 +37,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -201,6 +203,47 @@ class WrapPropertyTests {
         public MeterBinder getMeterBinder(ConcurrentMapCache cache, Iterable<Tag> tags) {
             return registry -> registry.gauge("cache.size", tags, cache.getNativeCache(), Map::size);
         }
+    }
+
+    @Test
+    void loadOfASynchronizedMethodCountsInTheStatisticsOfCaffeine() {
+        CaffeineCacheManager own = new CaffeineCacheManager();
+        own.setCacheSpecification("recordStats");
+        app.runner.withInitializer(manager(context -> own)).run(context -> {
+            prices(context).get("apple", () -> 1);
+            prices(context).get("apple", () -> 2);
+
+            CacheStats stats =
+                    ((CaffeineCache) prices(context)).getNativeCache().stats();
+            assertThat(List.of(stats.loadCount(), stats.missCount(), stats.hitCount()))
+                    .containsOnly(1L);
+        });
+    }
+
+    @Test
+    void cacheMayHaveAnyName() {
+        simple.withPropertyValues("spring.cache.cache-names=").run(context -> {
+            for (String name : List.of("", "a\tb", "x".repeat(500))) {
+                Cache cache = Objects.requireNonNull(
+                        context.getBean(CacheManager.class).getCache(name));
+                cache.put("apple", 1);
+
+                assertThat(cache.getName()).isEqualTo(name);
+                assertThat(cache.evictIfPresent("apple")).isTrue();
+            }
+        });
+    }
+
+    static class ManagerWithAField extends ConcurrentMapCacheManager {
+        final String region = String.valueOf("north");
+    }
+
+    @Test
+    void subclassKeepsItsFields() {
+        app.runner
+                .withInitializer(manager(context -> new ManagerWithAField()))
+                .run(context -> assertThat(context.getBean(ManagerWithAField.class).region)
+                        .isEqualTo("north"));
     }
 
     @Test
