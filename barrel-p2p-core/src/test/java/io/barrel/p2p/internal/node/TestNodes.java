@@ -91,7 +91,12 @@ final class TestNodes {
                 random,
                 new NodeMemory(Long.MAX_VALUE, Long.MAX_VALUE),
                 new StartConditions(
-                        Optional.empty(), false, StartConditions.Exemption.FROM_RULE, false, () -> DataUse.USED));
+                        Optional.empty(),
+                        false,
+                        false,
+                        StartConditions.Exemption.FROM_RULE,
+                        false,
+                        () -> DataUse.USED));
         return new NodeMachine(settings, ports, RecordingDriver.create(outputs));
     }
 
