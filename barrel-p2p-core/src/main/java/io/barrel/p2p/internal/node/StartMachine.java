@@ -108,7 +108,7 @@ final class StartMachine implements StartPort {
                     && conditions.recorded().isPresent()
                     && all(view -> !view.hasData() && view.entries() == 0);
             // A directory of release 9 does not say how its node has found its members.
-            mayJoinManually |= hadMembers() && !wasInService && any(SyncView::hasData);
+            mayJoinManually |= hadMembers() && !wasInService && (conditions.hasServed() || any(SyncView::hasData));
             // A clock that was ahead must not make this record the latest for ever.
             latest = new LastMembers(Math.min(latest.at(), wallMillis.getAsLong()), latest.names());
             review();

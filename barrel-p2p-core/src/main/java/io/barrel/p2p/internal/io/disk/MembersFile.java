@@ -29,7 +29,9 @@ import org.slf4j.LoggerFactory;
  * orders@host-2
  * </pre>
  *
- * The empty file {@code node.joined} says that the node has other members, whether or not their names are known.
+ * The file {@code node.joined} says that the node has other members, whether or not their names are known. It is empty,
+ * unless it was created before the node was in service.
+ *
  * Release 9 creates both files empty, and does not update the names. The methods block on the disk, and log what fails.
  */
 public record MembersFile(DataDirectory data) {
@@ -37,6 +39,7 @@ public record MembersFile(DataDirectory data) {
     private static final String NAMES = "node.served";
     private static final String MARKER = "node.joined";
     private static final String MANUAL_JOIN = "node.manual-join";
+    private static final String NOT_SERVED = "not in service yet\n";
     private static final String HEADER = "barrel-p2p members 1";
     private static final String AT = "at ";
     private static final String INCARNATION = "incarnation ";
@@ -109,16 +112,18 @@ public record MembersFile(DataDirectory data) {
             if (members.names().size() == 1) {
                 Files.deleteIfExists(marker);
             } else if (Files.notExists(marker)) {
-                new SecureFiles().write(marker, new byte[0]);
+                new SecureFiles()
+                        .write(marker, (members.names().isEmpty() ? NOT_SERVED : "").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             warn(e);
         }
     }
 
-    /** Whether the node has ever been in service with this directory. */
+    /** Whether the node has been in service with this directory, provided that it has a record. */
     public boolean hasServed() {
-        return Files.exists(data.path().resolve(NAMES));
+        return Files.exists(data.path().resolve(NAMES))
+                || data.path().resolve(MARKER).toFile().length() == 0;
     }
 
     /** Records that the application has called {@code Membership.join}. */
