@@ -130,6 +130,7 @@
         <!-- Of Spring Cloud 2026.0.1. -->
         <spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
         <shedlock.version>7.12.0</shedlock.version>
+        <bucket4j.version>8.24.0</bucket4j.version>
         <db-scheduler.version>16.12.0</db-scheduler.version>
         <archunit.version>1.5.1</archunit.version>
         <jazzer.version>0.30.0</jazzer.version>
@@ -302,6 +303,11 @@
                 <groupId>org.springframework.cloud</groupId>
                 <artifactId>spring-cloud-loadbalancer</artifactId>
                 <version>${spring-cloud-commons.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.bucket4j</groupId>
+                <artifactId>bucket4j_jdk17-core</artifactId>
+                <version>${bucket4j.version}</version>
             </dependency>
             <dependency>
                 <groupId>net.javacrumbs.shedlock</groupId>

@@ -137,6 +137,11 @@
             </exclusions>
         </dependency>
         <dependency>
+            <groupId>com.bucket4j</groupId>
+            <artifactId>bucket4j_jdk17-core</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>net.javacrumbs.shedlock</groupId>
             <artifactId>shedlock-core</artifactId>
             <optional>true</optional>
@@ -225,6 +230,7 @@
                         <include>**/boot/jdbc/*.java</include>
                         <include>**/boot/leader/*.java</include>
                         <include>**/boot/listener/*.java</include>
+                        <include>**/boot/lock/*.java</include>
                         <include>**/boot/map/*.java</include>
                         <include>**/boot/messaging/*.java</include>
                         <include>**/boot/method/*.java</include>

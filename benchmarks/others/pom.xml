@@ -23,6 +23,8 @@
 
         <jgroups.version>5.5.9.Final</jgroups.version>
         <hazelcast.version>5.7.0</hazelcast.version>
+        <redisson.version>4.9.0</redisson.version>
+        <bucket4j-lettuce.version>8.19.0</bucket4j-lettuce.version>
 
         <bench.main>io.barrel.p2p.benchmarks.others.Pairs</bench.main>
         <bench.systems/>
@@ -89,6 +91,16 @@
         <dependency>
             <groupId>com.github.ben-manes.caffeine</groupId>
             <artifactId>caffeine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.redisson</groupId>
+            <artifactId>redisson</artifactId>
+            <version>${redisson.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>com.bucket4j</groupId>
+            <artifactId>bucket4j_jdk17-lettuce</artifactId>
+            <version>${bucket4j-lettuce.version}</version>
         </dependency>
         <dependency>
             <groupId>org.apache.httpcomponents.client5</groupId>

@@ -13,6 +13,8 @@ import io.barrel.p2p.internal.base.error.LinkageProblem;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.Problems;
 import io.barrel.p2p.internal.client.InternalSubscriber;
+import io.barrel.p2p.internal.client.keyed.BucketsClient;
+import io.barrel.p2p.internal.client.keyed.LocksClient;
 import io.barrel.p2p.internal.client.lock.Locks;
 import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.internal.node.JoinStatus;
@@ -27,6 +29,7 @@ import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import io.barrel.p2p.internal.runtime.engine.SharedState;
 import io.barrel.p2p.internal.runtime.join.ReadyPodMonitor;
 import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.lock.DistributedLocks;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
@@ -224,8 +227,37 @@ public final class BarrelP2p implements AutoCloseable {
      * @hidden
      */
     @InternalApi
-    public Locks locks() {
+    public Locks shedLocks() {
+        return capabilities.shedLocks;
+    }
+
+    /**
+     * Locks by key. The same instance across restarts, but a stop ends the locks of this node.
+     *
+     * @since 0.1.0+10
+     */
+    public DistributedLocks locks() {
         return capabilities.locks;
+    }
+
+    /**
+     * As {@link #locks()}, with what the starter needs beyond that.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public LocksClient locksClient() {
+        return capabilities.locks;
+    }
+
+    /**
+     * The buckets behind the starter's rate limits. The same object over restarts.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public BucketsClient buckets() {
+        return capabilities.buckets;
     }
 
     /**

@@ -156,7 +156,7 @@ public final class GrowthScenario implements Callable<Map<String, Map<String, Lo
             case LOCKS ->
                 await(
                         name,
-                        node.locks()
+                        node.shedLocks()
                                 .acquire(name, Duration.ofHours(1), Duration.ZERO, null)
                                 .granted());
             case MAPS -> map(node, name).put("key", "value");

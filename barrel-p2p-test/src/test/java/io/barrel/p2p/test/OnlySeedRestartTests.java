@@ -125,6 +125,19 @@ class OnlySeedRestartTests {
     }
 
     @Test
+    void nodeOfTheLastReleaseWithoutEntriesGetsTheTimeForItsCallOfJoinOnly() throws IOException {
+        start(2, node -> node.contactNodes(List.of()));
+        cluster.node(1).p2p().membership().join(seed.contact());
+        cluster.advance(MINUTE);
+        Path names = file("node.served");
+        cluster.nodes().forEach(cluster::stop);
+        Files.delete(names);
+        Files.write(names.resolveSibling("node.joined"), new byte[0]);
+
+        assertThat(restartSeed()).isLessThan(Duration.ofSeconds(15));
+    }
+
+    @Test
     void recordHasNamesAndNoAddresses() {
         start(2, node -> {});
 
@@ -136,7 +149,7 @@ class OnlySeedRestartTests {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void markerOfTheLastReleaseMakesItWaitForAnyMember(boolean memberReturns) throws IOException {
-        start(2, node -> {});
+        start(2, node -> node.contactNodes(List.of("10.0.0.1:9100")));
         Path names = file("node.served");
         cluster.nodes().forEach(cluster::stop);
         Files.delete(names);

@@ -41,7 +41,7 @@ class RefusedNodeClaimsTests {
     void refusedNodesTakeNothingAndDisplaceNobodyOnceAccepted(int count) {
         start(count);
         Optional<Leader> leader = cluster.node(0).p2p().leaders().leader(ELECTION);
-        Lease lock = refused.get(0).p2p().locks().acquire("report", MINUTE, Duration.ZERO, null);
+        Lease lock = refused.get(0).p2p().shedLocks().acquire("report", MINUTE, Duration.ZERO, null);
 
         assertNothingIsTakenFor(Duration.ofMinutes(3));
         assertThat(lock.granted().getNow(null)).isEqualTo(Lease.Result.UNDECIDED);

@@ -164,7 +164,7 @@ public final class Rollouts implements AutoCloseable {
                 .schedule("mail", name, Reminder.in(Duration.ofSeconds(15)))
                 .toCompletableFuture()
                 .join();
-        Lease lock = pod.p2p().locks().acquire(name, REPLACEMENT, Duration.ZERO, null);
+        Lease lock = pod.p2p().shedLocks().acquire(name, REPLACEMENT, Duration.ZERO, null);
         assertThat(lock.granted().join()).isEqualTo(Lease.Result.DONE);
         assertThat(lock.release().join()).isEqualTo(Lease.Result.DONE);
     }

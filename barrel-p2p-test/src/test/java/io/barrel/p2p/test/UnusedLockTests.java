@@ -21,7 +21,8 @@ class UnusedLockTests {
             cluster.advance(Duration.ofSeconds(30));
             for (int first : List.of(0, 1_000)) {
                 List<Lease> locks = IntStream.range(first, Math.min(first + 1_000, 1_010))
-                        .mapToObj(i -> node.locks().acquire("order-" + i, Duration.ofSeconds(2), Duration.ZERO, null))
+                        .mapToObj(
+                                i -> node.shedLocks().acquire("order-" + i, Duration.ofSeconds(2), Duration.ZERO, null))
                         .toList();
                 cluster.advance(Duration.ofSeconds(8));
                 assertThat(locks).allMatch(lock -> lock.granted().getNow(null) == Lease.Result.DONE);

@@ -38,6 +38,15 @@ public interface Capability {
         return CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * The node has left the cluster, and closes its links next.
+     *
+     * @return completes when other nodes need nothing more of it, at the latest after that time
+     */
+    default CompletableFuture<Void> onLeft(long timeoutMillis) {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** The loop has ended and the grace period of callbacks is over. Those that still run are interrupted next. */
     default void onGraceExpired() {}
 

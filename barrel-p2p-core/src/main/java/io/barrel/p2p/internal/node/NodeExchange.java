@@ -46,6 +46,9 @@ final class NodeExchange {
     private final RelayedCastLimiter casts;
     private boolean started;
 
+    /** Whether the call that is being submitted {@linkplain OutboundCall#reachesLeftMember reaches a left member}. */
+    private boolean dialsLeftMember;
+
     /**
      * Creates an exchange without messages.
      *
@@ -110,7 +113,10 @@ final class NodeExchange {
         if (refused) {
             return;
         }
+        dialsLeftMember =
+                input instanceof ExchangeInput.Submit submit && submit.call().reachesLeftMember();
         exchange.handle(input, context.now);
+        dialsLeftMember = false;
         if (input instanceof ExchangeInput.Cancel cancel) {
             casts.release(cancel.call());
         }
@@ -186,7 +192,7 @@ final class NodeExchange {
             return;
         }
         MemberStatus status = member.get().status();
-        if (!status.isPresent()) {
+        if (!status.isPresent() && !(status == MemberStatus.LEFT && dialsLeftMember)) {
             failConnect(
                     node,
                     MessagingFailure.UNREACHABLE,

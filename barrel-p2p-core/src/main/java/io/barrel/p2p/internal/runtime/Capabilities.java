@@ -23,6 +23,9 @@ import io.barrel.p2p.internal.client.SynchronizationClient;
 import io.barrel.p2p.internal.client.backup.BackupsClient;
 import io.barrel.p2p.internal.client.cache.EvictionsClient;
 import io.barrel.p2p.internal.client.gossip.GossipClient;
+import io.barrel.p2p.internal.client.keyed.BucketsClient;
+import io.barrel.p2p.internal.client.keyed.KeyedServices;
+import io.barrel.p2p.internal.client.keyed.LocksClient;
 import io.barrel.p2p.internal.client.leader.LeaderElectionClient;
 import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.client.lease.ScopeLeaseClient;
@@ -98,7 +101,9 @@ public final class Capabilities implements Capability {
     public final RemindersClient reminders;
     public final MapsClient maps;
     public final EvictionsClient evictions;
-    public final Locks locks;
+    public final Locks shedLocks;
+    public final LocksClient locks;
+    public final BucketsClient buckets;
     public final Paths paths;
     public final Streams streams;
     public final SynchronizationClient synchronization;
@@ -191,7 +196,15 @@ public final class Capabilities implements Capability {
                 running::get, task -> claims.execute(CallbackKind.MAPS, task), notRunning, shared.failures);
         this.evictions =
                 new EvictionsClient(running::get, messaging, roster, notRunning, clock::millis, shared.failures);
-        this.locks = new Locks(
+        KeyedServices keyed = new KeyedServices(
+                running::get,
+                claims,
+                () -> runtime.random().nextLong(),
+                config.replica().maxClockSkew(),
+                notRunning);
+        this.locks = new LocksClient(keyed);
+        this.buckets = new BucketsClient(keyed, shared.heapBytes);
+        this.shedLocks = new Locks(
                 running::get,
                 new LockServices(scope, leaders, leases, messaging, roster, this::activePeers, conflicts, notRunning));
         this.synchronization = new SynchronizationClient(running::get, notRunning, clock, runtime::await);
@@ -222,6 +235,8 @@ public final class Capabilities implements Capability {
                 revocations,
                 shards,
                 leaders,
+                locks.capability(),
+                buckets.capability(),
                 claims,
                 new ScopeConflictReporter(conflicts, schedules::has),
                 schedules,
@@ -229,7 +244,7 @@ public final class Capabilities implements Capability {
                 reminders,
                 maps,
                 evictions,
-                locks,
+                shedLocks,
                 scopeLease,
                 leases,
                 acceptor,
@@ -276,6 +291,8 @@ public final class Capabilities implements Capability {
     public void bindTo(MeterRegistry registry) {
         nodeMetrics.bindTo(registry);
         startOrder.forEach(capability -> capability.bindTo(registry));
+        locks.bindTo(registry);
+        buckets.bindTo(registry);
         shared.storeStatus.bindTo(registry);
         shared.problems.bindTo(registry);
         shared.failures.bindTo(registry);
@@ -301,6 +318,12 @@ public final class Capabilities implements Capability {
     public CompletableFuture<Void> onLeaving() {
         return CompletableFuture.allOf(
                 stopOrder.stream().map(Capability::onLeaving).toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public CompletableFuture<Void> onLeft(long timeoutMillis) {
+        return CompletableFuture.allOf(
+                stopOrder.stream().map(each -> each.onLeft(timeoutMillis)).toArray(CompletableFuture[]::new));
     }
 
     @Override

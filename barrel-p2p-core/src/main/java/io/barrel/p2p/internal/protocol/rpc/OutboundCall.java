@@ -181,6 +181,11 @@ public class OutboundCall {
         return depth > 0 && depth == earlier.depth && origin == earlier.origin;
     }
 
+    /** Whether its node is dialled even if it has left the cluster. */
+    public boolean reachesLeftMember() {
+        return false;
+    }
+
     /** Whether a reply is waited for. */
     public boolean wantsReply() {
         return wantsReply;

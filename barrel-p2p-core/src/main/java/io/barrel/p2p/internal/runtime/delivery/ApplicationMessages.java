@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.MessagingPort;
+import io.barrel.p2p.internal.client.keyed.KeyedPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.MessageEffects;
@@ -52,6 +53,7 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
     private final RequestStatistics statistics;
     private final HandlerDispatcher dispatcher;
     private final HandlerDispatcher internalDispatcher;
+    private final HandlerDispatcher loopDispatcher;
     private final InFlightLimit limit;
     private final BufferPool pool = new BufferPool();
     private final OneWayBatcher casts;
@@ -84,11 +86,16 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
         this.casts = new OneWayBatcher(this, requests, limit);
         Consumer<ExchangeInput> post = input -> requests.post(() -> feed(input));
         this.dispatcher = new HandlerDispatcher(dependencies, post, loop);
-        this.internalDispatcher = new HandlerDispatcher(dependencies.internal(), post, loop);
+        this.internalDispatcher = new HandlerDispatcher(dependencies.on(dependencies.internalExecutor()), post, loop);
+        this.loopDispatcher = new HandlerDispatcher(dependencies.on(loop), post, loop);
     }
 
     private HandlerDispatcher dispatcherOf(Delivery delivery) {
-        return HandlerInvoker.isInternal(delivery.message().address()) ? internalDispatcher : dispatcher;
+        String address = delivery.message().address();
+        if (!HandlerInvoker.isInternal(address)) {
+            return dispatcher;
+        }
+        return address.startsWith(KeyedPort.ADDRESS_PREFIX) ? loopDispatcher : internalDispatcher;
     }
 
     /** The payload is copied once the limit has capacity for it. */
@@ -118,7 +125,7 @@ public final class ApplicationMessages implements MessagingPort, MessageEffects 
         return pool;
     }
 
-    /** Sends a batch of one-way messages. On the loop. */
+    /** Sends one-way messages whose call has no permit of its own. On the loop. */
     void submit(OutboundCall batch) {
         feed(new ExchangeInput.Submit(batch));
     }

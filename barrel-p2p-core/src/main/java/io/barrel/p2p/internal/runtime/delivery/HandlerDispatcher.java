@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,7 +45,7 @@ final class HandlerDispatcher {
 
     private final HandlerRegistry handlers;
     private final HandlerInvoker invoker;
-    private final ExecutorService executor;
+    private final Executor executor;
     private final Executor nestedExecutor;
     private final Consumer<ExchangeInput> post;
     private final Loop loop;

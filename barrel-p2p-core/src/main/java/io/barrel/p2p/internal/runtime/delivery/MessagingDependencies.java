@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.messaging.MessagingConfig;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 
 /**
  * The dependencies of messaging.
@@ -21,17 +21,16 @@ public record MessagingDependencies(
         MessagingConfig config,
         NodeMemory memory,
         HandlerRegistry handlers,
-        ExecutorService executor,
-        ExecutorService nestedExecutor,
-        ExecutorService internalExecutor,
+        Executor executor,
+        Executor nestedExecutor,
+        Executor internalExecutor,
         FailureReporter failures) {
 
     /** Maximum number of nested requests that are handled on extra threads at the same time. */
     public static final int MAX_NESTED = 256;
 
     /** These dependencies for the node's own messages, which wait for no thread of the application's handlers. */
-    MessagingDependencies internal() {
-        return new MessagingDependencies(
-                config, memory, handlers, internalExecutor, internalExecutor, internalExecutor, failures);
+    MessagingDependencies on(Executor own) {
+        return new MessagingDependencies(config, memory, handlers, own, own, own, failures);
     }
 }

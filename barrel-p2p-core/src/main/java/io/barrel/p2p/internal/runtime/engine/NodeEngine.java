@@ -14,6 +14,7 @@ import io.barrel.p2p.internal.client.PathPort;
 import io.barrel.p2p.internal.client.ServicePort;
 import io.barrel.p2p.internal.client.backup.BackupPort;
 import io.barrel.p2p.internal.client.gossip.GossipPort;
+import io.barrel.p2p.internal.client.keyed.KeyedPort;
 import io.barrel.p2p.internal.client.lease.LeasePort;
 import io.barrel.p2p.internal.client.lock.LockPort;
 import io.barrel.p2p.internal.client.stream.StreamPort;
@@ -36,6 +37,7 @@ import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
 import io.barrel.p2p.internal.runtime.access.RevocationManager;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastForwarder;
 import io.barrel.p2p.internal.runtime.delivery.BroadcastQueue;
+import io.barrel.p2p.internal.runtime.delivery.KeyedCalls;
 import io.barrel.p2p.internal.runtime.join.ContactResults;
 import io.barrel.p2p.internal.runtime.join.ReadyName;
 import io.barrel.p2p.internal.runtime.join.ReadyPodMonitor;
@@ -70,6 +72,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +85,13 @@ import org.slf4j.event.Level;
  * it cannot be started again.
  */
 public final class NodeEngine
-        implements BackupPort, GossipPort, MembershipPort, ServicePort, LeasePort, LockPort, PathPort {
+        implements BackupPort, GossipPort, MembershipPort, ServicePort, LeasePort, LockPort, PathPort, KeyedPort {
 
     /** The timeout of each stop step, in milliseconds. Leaving gets twice that, and is awaited for three times that. */
     static final long GRACE_MILLIS = 500;
+
+    /** How long a stop waits for successors to take the buckets of rate limits, in milliseconds. */
+    private static final long SUCCESSOR_MILLIS = 8_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.NodeEngine");
 
@@ -98,6 +104,7 @@ public final class NodeEngine
     private final NodeAuthenticator authenticator;
     private final NodeMaintenance maintenance;
     private final BroadcastQueue broadcasts;
+    private final KeyedCalls keyedCalls;
     private final ShutdownSteps shutdown = new ShutdownSteps();
     private final JoinLeaveRequests joinLeave;
     private final LinkPathQuery paths;
@@ -160,6 +167,7 @@ public final class NodeEngine
                                 state -> durability.reconciled(state, () -> {}),
                                 this::feed)));
         this.messaging = Optional.of(driver.messages());
+        this.keyedCalls = new KeyedCalls(requests, driver.messages(), context.shared.memory);
         this.maintenance = new NodeMaintenance(context, driver);
         this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);
         this.paths = new LinkPathQuery(driver.links(), loop, requests);
@@ -545,7 +553,22 @@ public final class NodeEngine
         return driver.publisher().gossip();
     }
 
-    /** The members. */
+    @Override
+    public void post(Runnable task) {
+        context.requests.post(task);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> call(int size, Consumer<Call<T>> begin, Function<String, Exception> failure) {
+        return keyedCalls.call(size, begin, failure);
+    }
+
+    @Override
+    public void send(NodeId to, String address, ByteBuffer payload, Consumer<Boolean> outcome) {
+        keyedCalls.send(to, address, payload, outcome);
+    }
+
+    @Override
     public RosterView roster() {
         return driver.roster();
     }
@@ -629,6 +652,7 @@ public final class NodeEngine
                 awaitLeave();
             }
         });
+        shutdown.step(() -> awaitSuccessors(handOverTimeout));
         if (!handOverTimeout.isZero()) {
             shutdown.step(() -> sync.handOver(handOverTimeout, driver.commands()::flush, context.runtime));
             shutdown.step(this::awaitDisk);
@@ -653,6 +677,14 @@ public final class NodeEngine
         shutdown.throwIfFailed();
         NodeId self = context.self().node();
         log.atInfo().addKeyValue("node", self).log("{} stopped", self);
+    }
+
+    private void awaitSuccessors(Duration handOverTimeout) {
+        long millis = Math.max(GRACE_MILLIS, Math.min(handOverTimeout.toMillis() / 2, SUCCESSOR_MILLIS));
+        CompletableFuture<Void> taken = context.capabilities.onLeft(millis);
+        if (!taken.isDone()) {
+            await(taken, millis, Level.DEBUG, "Stopping before all peers know of it");
+        }
     }
 
     /** Without a peer, the hand-over ends at once. The last writes would then fail, although they reach the disk. */

@@ -49,6 +49,9 @@ public final class SharedState {
     /** The memory budgets. */
     public final NodeMemory memory;
 
+    /** The size of the heap of which the budgets are shares. */
+    public final long heapBytes;
+
     /** What is wrong with the node. Components of one run use {@link NodeContext#problems}. */
     public final Problems problems;
 
@@ -76,10 +79,10 @@ public final class SharedState {
                 options(ProblemConfig.class).map(ProblemConfig::acknowledged).orElse(List.of()));
         this.failures = new FailureReporter(problems);
         MemoryConfig shares = MemoryConfig.of(config.parts());
-        long heap = PartConfigs.find(config.parts(), HeapSize.class)
+        this.heapBytes = PartConfigs.find(config.parts(), HeapSize.class)
                 .map(HeapSize::bytes)
                 .orElseGet(Runtime.getRuntime()::maxMemory);
-        this.memory = NodeMemory.ofHeap(heap, shares.heapPercent(), shares.dataPercent());
+        this.memory = NodeMemory.ofHeap(heapBytes, shares.heapPercent(), shares.dataPercent());
         this.subscribers = new Subscribers(
                 config.gossip(),
                 statistics.gossipDropped(),

@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.ReviewQueue;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
@@ -44,6 +45,15 @@ public final class ClaimReplica extends OwnedState {
 
     /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:claims";
+
+    /** Begins the names of the groups whose seats divide the keys of a feature. */
+    public static final String KEYED_PREFIX = "keys:";
+
+    /** The group of the buckets of rate limits. Each side of a network partition has its own. */
+    public static final String BUCKETS = KEYED_PREFIX + "buckets";
+
+    /** The participants of a group with {@link #KEYED_PREFIX} may have changed, or whether this node may work there. */
+    public record Reviewed(String group) implements StateNotice {}
 
     /** The group in which the candidates of elections with a quorum announce themselves. Its seat is never taken. */
     private static final String QUORUM_GROUP = "quorum:";
@@ -304,7 +314,7 @@ public final class ClaimReplica extends OwnedState {
 
     /** Whether a group is that of a job or a topic. */
     private static boolean isOfTask(String name) {
-        return !LeaderEvents.NAMES.matches(name) && !ShardEvents.NAMES.matches(name);
+        return !LeaderEvents.NAMES.matches(name) && !ShardEvents.NAMES.matches(name) && !name.startsWith(KEYED_PREFIX);
     }
 
     private void reviewAll() {
@@ -475,6 +485,9 @@ public final class ClaimReplica extends OwnedState {
                 participation.review(group, mayClaim(name, participation), linkedSince, readUntil, quietAt, now());
                 participation.wakeAt(group.yieldsUntil());
                 publishClaim(name, participation, group);
+                if (name.startsWith(KEYED_PREFIX)) {
+                    output(new StateOutput.Notify(new Reviewed(name)));
+                }
             }
             if (group.isEmpty() && participations.get(name) == null) {
                 groups.remove(name);

@@ -194,7 +194,7 @@ public final class WorkGate {
 
     /** Work that takes its own lease on all its nodes needs no other guard. With a database, locks do. */
     private boolean guards(String name, Participation participation, ClaimGroup group) {
-        if (guard == Guard.NONE || (exemptsLocks && LeaderEvents.isOfLock(name))) {
+        if (guard == Guard.NONE || name.equals(ClaimReplica.BUCKETS) || (exemptsLocks && LeaderEvents.isOfLock(name))) {
             return false;
         }
         return !participation.isExclusive() || (guard == Guard.LEASE && group.hasNodeWithoutLease(this::hasNotLeft));

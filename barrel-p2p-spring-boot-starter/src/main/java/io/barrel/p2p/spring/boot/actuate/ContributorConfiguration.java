@@ -134,4 +134,10 @@ public final class ContributorConfiguration {
     PathContributor p2pPathContributor(Paths paths) {
         return new PathContributor(paths);
     }
+
+    @Bean
+    @Order(73)
+    KeyedContributor p2pKeyedContributor(BarrelP2p node) {
+        return new KeyedContributor(node);
+    }
 }

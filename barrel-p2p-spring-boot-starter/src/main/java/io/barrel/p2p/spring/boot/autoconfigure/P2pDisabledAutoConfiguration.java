@@ -4,6 +4,7 @@ import io.barrel.p2p.spring.boot.internal.method.AnnotatedBeans;
 import io.barrel.p2p.spring.boot.internal.support.Switches;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
+import io.barrel.p2p.spring.boot.lock.P2pLock;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.schedule.P2pScheduled;
 import io.barrel.p2p.spring.boot.schedule.ReminderListener;
@@ -34,6 +35,7 @@ public final class P2pDisabledAutoConfiguration {
     private static void warn(ConfigurableListableBeanFactory beans) {
         String effects = Stream.of(
                         effect(beans, LeaderOnly.class, "runs unguarded on every instance"),
+                        effect(beans, P2pLock.class, "takes no lock"),
                         effect(beans, P2pScheduled.class, "never runs"),
                         effect(beans, ReminderListener.class, "gets no reminders"),
                         effect(beans, P2pListener.class, "gets no broadcasts"),

@@ -3,14 +3,13 @@ package io.barrel.p2p.spring.boot.leader;
 import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.LifecycleMethods;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -44,7 +43,7 @@ record LeaderOnlyMethod(
      */
     static LeaderOnlyMethod of(AnnotatedMethod annotated, LeaderOnly annotation) {
         Method method = annotated.method();
-        requireProxied(annotated, method);
+        annotated.requireInterceptable("on every node");
         requireSkippable(annotated, method);
         if (!annotation.mayMissTicks()) {
             requireNoCron(annotated, method);
@@ -59,42 +58,21 @@ record LeaderOnlyMethod(
                 ScheduledInterval.of(annotated));
     }
 
-    private static @Nullable Duration maxWait(AnnotatedMethod annotated, String text) {
-        return text.isEmpty()
-                ? null
-                : parseWait(annotated.resolve(
-                        "maxWait", text, LeaderOnlyMethod::parseWait, "Give a duration such as \"2m\"."));
+    /** Throws {@link InvalidMethodException} for an init or destroy method. */
+    static void refuseLifecycleMethod(AnnotatedMethod annotated) {
+        LifecycleMethods.refuse(
+                annotated,
+                "on every node",
+                "Listen to the election's Candidacy instead, which reports the end of a leadership.");
     }
 
-    private static Duration parseWait(String text) {
-        Duration wait = DurationStyle.detectAndParse(text);
-        if (wait.isNegative() || wait.compareTo(Duration.ofDays(1)) > 0) {
-            throw new IllegalArgumentException("it must be from 0s to 1d");
-        }
-        return wait;
+    private static @Nullable Duration maxWait(AnnotatedMethod annotated, String text) {
+        return text.isEmpty() ? null : annotated.resolveWait("maxWait", text);
     }
 
     /** Whether {@code @Scheduled} calls it again in less than that time. */
     boolean repeatsWithin(Duration time) {
         return interval != null && interval.compareTo(time) < 0;
-    }
-
-    private static void requireProxied(AnnotatedMethod annotated, Method method) {
-        int modifiers = method.getModifiers();
-        if (Modifier.isPrivate(modifiers) || Modifier.isFinal(modifiers) || Modifier.isStatic(modifiers)) {
-            throw annotated.invalid(
-                    "is "
-                            + (Modifier.isPrivate(modifiers)
-                                    ? "private"
-                                    : Modifier.isFinal(modifiers) ? "final" : "static")
-                            + ", so a proxy cannot prevent it from running on every node",
-                    "Make it neither private, final nor static.");
-        }
-        if (Modifier.isFinal(method.getDeclaringClass().getModifiers())) {
-            throw annotated.invalid(
-                    "is in a final class, so a proxy cannot prevent it from running on every node",
-                    "Remove final from the class; in Kotlin, use the plugin kotlin-spring.");
-        }
     }
 
     private static void requireSkippable(AnnotatedMethod annotated, Method method) {

@@ -57,7 +57,7 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
     public Object postProcessBeforeInitialization(Object bean, String beanName) {
         Class<?> type = AopUtils.getTargetClass(bean);
         if (isEligible(type)) {
-            methodsOf(beanName, type).keySet().forEach(LifecycleMethods::refuse);
+            methodsOf(beanName, type).keySet().forEach(LeaderOnlyMethod::refuseLifecycleMethod);
         }
         return bean;
     }

@@ -37,7 +37,7 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
     @Override
     protected void found(Map<AnnotatedMethod, LeaderOnly> methods) {
         methods.forEach((method, annotation) -> {
-            LifecycleMethods.refuse(method);
+            LeaderOnlyMethod.refuseLifecycleMethod(method);
             elections.merge(
                     LeaderOnlyMethod.of(method, annotation).election(),
                     new Candidate(method.name(), annotation.guarantee()),

@@ -42,7 +42,7 @@ final class LockContributor implements EndpointContributor {
     }
 
     private LocksDescriptor held() {
-        List<LockStatus> held = await(node.locks().held());
+        List<LockStatus> held = await(node.shedLocks().held());
         return new LocksDescriptor(
                 held.stream()
                         .limit(MAX_SHOWN)
@@ -52,7 +52,7 @@ final class LockContributor implements EndpointContributor {
     }
 
     private void free(String name) {
-        Result result = whileRunning(node, () -> await(node.locks().free(name)));
+        Result result = whileRunning(node, () -> await(node.shedLocks().free(name)));
         String shown = P2pOperationException.sanitize(name);
         if (result == Result.REFUSED) {
             throw absent(node, "unknown_lock", "No lock '" + shown + "' is held. GET locks lists the held locks.");

@@ -94,7 +94,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     }
 
     private void awaitStart(String name, CallStack caller) throws InterruptedException, ExecutionException {
-        CompletableFuture<Void> started = node.locks().whenStarted().toCompletableFuture();
+        CompletableFuture<Void> started = node.shedLocks().whenStarted().toCompletableFuture();
         if (started.isDone()) {
             return;
         }
@@ -128,7 +128,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                 return null;
             }
             used = true;
-            Lease lease = node.locks()
+            Lease lease = node.shedLocks()
                     .acquire(
                             configuration.getName(),
                             configuration.getLockAtMostFor(),
@@ -227,7 +227,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     public void close() {
         shut();
         if (used) {
-            node.locks().retire();
+            node.shedLocks().retire();
         }
     }
 }

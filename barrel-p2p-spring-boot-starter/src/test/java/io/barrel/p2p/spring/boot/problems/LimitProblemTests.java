@@ -160,7 +160,7 @@ class LimitProblemTests extends ProblemRows {
         absentOn(a);
         b.crash();
         assertThat(begins("warning", "digest")).contains("b@test");
-        endsAfter("free the lock", () -> cluster.join(a.node().locks().free("digest")));
+        endsAfter("free the lock", () -> cluster.join(a.node().shedLocks().free("digest")));
     }
 
     @Row(ProblemCode.LOCK_ORPHANED)
@@ -171,11 +171,11 @@ class LimitProblemTests extends ProblemRows {
         a.crash();
         a.start();
         begins("warning", "digest");
-        endsAfter("free the lock", () -> cluster.join(a.node().locks().free("digest")));
+        endsAfter("free the lock", () -> cluster.join(a.node().shedLocks().free("digest")));
     }
 
     private Lease lock(Instance instance, String name) {
-        Lease lease = instance.node().locks().acquire(name, Duration.ofDays(2), Duration.ofDays(1), null);
+        Lease lease = instance.node().shedLocks().acquire(name, Duration.ofDays(2), Duration.ofDays(1), null);
         assertThat(cluster.join(lease.granted())).isEqualTo(Lease.Result.DONE);
         return lease;
     }

@@ -138,7 +138,8 @@ class ExclusiveLockTests {
     void lockThatAnOperatorHasFreedIsNotExtended() {
         SimpleLock lock = cluster.take(cluster.node(0));
 
-        assertThat(cluster.node(0).p2p().locks().free(LockCluster.JOB).join()).isEqualTo(Lease.Result.DONE);
+        assertThat(cluster.node(0).p2p().shedLocks().free(LockCluster.JOB).join())
+                .isEqualTo(Lease.Result.DONE);
 
         assertThat(lock.extend(LONG, Duration.ZERO)).isEmpty();
     }
@@ -205,7 +206,8 @@ class ExclusiveLockTests {
         cluster.nodes.crash(cluster.node(0));
         cluster.advance(Duration.ofSeconds(15));
 
-        assertThat(cluster.node(1).p2p().locks().free(LockCluster.JOB).join()).isEqualTo(Lease.Result.DONE);
+        assertThat(cluster.node(1).p2p().shedLocks().free(LockCluster.JOB).join())
+                .isEqualTo(Lease.Result.DONE);
 
         cluster.assertFree(cluster.node(2));
     }

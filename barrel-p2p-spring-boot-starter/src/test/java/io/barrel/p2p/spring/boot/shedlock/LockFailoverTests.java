@@ -43,7 +43,7 @@ class LockFailoverTests {
             cluster.advance(ofSeconds(3));
             TestNode stopping = cluster.node(5);
             cluster.nodes.pause(cluster.node(0));
-            Lease request = stopping.p2p().locks().acquire(LockCluster.JOB, LONG, ZERO, null);
+            Lease request = stopping.p2p().shedLocks().acquire(LockCluster.JOB, LONG, ZERO, null);
             cluster.advance(ofSeconds(1));
 
             request.withdraw();
@@ -116,7 +116,7 @@ class LockFailoverTests {
                 cluster.nodes.latency(ofMillis(5), ofMillis(5));
                 TestNode leader = cluster.decider(0);
                 cluster.assertFree(cluster.node(1));
-                Lease first = cluster.node(1).p2p().locks().acquire(JOB, LONG, ZERO, null);
+                Lease first = cluster.node(1).p2p().shedLocks().acquire(JOB, LONG, ZERO, null);
                 cluster.advance(ofMillis(millis));
 
                 if (crash) {
@@ -124,7 +124,7 @@ class LockFailoverTests {
                 } else {
                     cluster.nodes.stop(leader);
                 }
-                Lease second = cluster.node(2).p2p().locks().acquire(JOB, LONG, ZERO, null);
+                Lease second = cluster.node(2).p2p().shedLocks().acquire(JOB, LONG, ZERO, null);
 
                 assertThat(List.of(first.granted().join(), second.granted().join()))
                         .containsExactlyInAnyOrder(Lease.Result.DONE, Lease.Result.REFUSED);
@@ -138,7 +138,7 @@ class LockFailoverTests {
             cluster.take(cluster.node(0), DAY, DAY);
             cluster.nodes.crash(cluster.node(0));
             cluster.advance(ofSeconds(1));
-            Locks locks = cluster.node(1).p2p().locks();
+            Locks locks = cluster.node(1).p2p().shedLocks();
             assertThat(locks.held().join())
                     .map(LockStatus::holder)
                     .containsExactly(cluster.node(0).name());
@@ -182,7 +182,7 @@ class LockFailoverTests {
             cluster.assertFree(cluster.node(2));
             SimpleLock lock = cluster.take(cluster.node(1), ofSeconds(2), ZERO);
             cluster.nodes.crash(leader);
-            Lease rival = cluster.node(2).p2p().locks().acquire(JOB, LONG, ZERO, null);
+            Lease rival = cluster.node(2).p2p().shedLocks().acquire(JOB, LONG, ZERO, null);
 
             assertThat(lock.extend(LONG, ZERO)).isPresent();
 

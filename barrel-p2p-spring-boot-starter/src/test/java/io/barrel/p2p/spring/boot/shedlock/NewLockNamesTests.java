@@ -71,7 +71,7 @@ class NewLockNamesTests {
 
     private static void assertOneGetsIt(LockCluster cluster, List<TestNode> three, String name) {
         List<Lease> leases = three.stream()
-                .map(node -> node.p2p().locks().acquire(name, LONG, Duration.ZERO, null))
+                .map(node -> node.p2p().shedLocks().acquire(name, LONG, Duration.ZERO, null))
                 .toList();
         cluster.nodes.advanceUntil(
                 () -> leases.stream().allMatch(lease -> lease.granted().isDone()), Duration.ofMinutes(1));

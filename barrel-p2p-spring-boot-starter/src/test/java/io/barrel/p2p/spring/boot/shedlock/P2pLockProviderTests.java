@@ -204,7 +204,7 @@ class P2pLockProviderTests {
         cluster.nodes.remove(b);
         cluster.nodes.remove(c);
         List<Lease> taken = IntStream.range(0, 1_000)
-                .mapToObj(i -> a.p2p().locks().acquire("lock-" + i, LONG, ZERO, null))
+                .mapToObj(i -> a.p2p().shedLocks().acquire("lock-" + i, LONG, ZERO, null))
                 .toList();
         assertThat(taken).allMatch(lease -> lease.granted().join() == Lease.Result.DONE);
 
@@ -219,7 +219,7 @@ class P2pLockProviderTests {
     void withdrawnRequestLeavesNoLockBehind() {
         cluster.decider(0);
         cluster.assertFree(b);
-        Lease lease = b.p2p().locks().acquire(JOB, LONG, LONG, null);
+        Lease lease = b.p2p().shedLocks().acquire(JOB, LONG, LONG, null);
 
         lease.cancel();
 

@@ -56,7 +56,7 @@ class RandomLockTests {
             this.askedAt = now;
             this.atLeast = random.nextInt(3) * 400L;
             this.work = random.nextInt(600);
-            this.lease = node.p2p().locks().acquire("job", ofMillis(AT_MOST), ofMillis(atLeast), null);
+            this.lease = node.p2p().shedLocks().acquire("job", ofMillis(AT_MOST), ofMillis(atLeast), null);
         }
 
         boolean isOver() {

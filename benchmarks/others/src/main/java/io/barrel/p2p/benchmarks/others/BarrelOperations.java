@@ -41,8 +41,14 @@ final class BarrelOperations implements Operations {
     }
 
     static void configure(SpringApplicationBuilder builder, Place place) {
-        builder.sources(BarrelOperations.class, CachedPrices.Caching.class)
-                .properties(
+        node(builder, place).sources(BarrelOperations.class, CachedPrices.Caching.class);
+        if (place.contacts().indexOf(place.address()) == PacedApplication.CALLEE) {
+            builder.sources(PriceList.class);
+        }
+    }
+
+    static SpringApplicationBuilder node(SpringApplicationBuilder builder, Place place) {
+        return builder.properties(
                         "spring.application.name=paced",
                         "barrel.p2p.bind-address=" + place.host(),
                         "barrel.p2p.advertise-address=" + place.host(),
@@ -50,9 +56,6 @@ final class BarrelOperations implements Operations {
                         "barrel.p2p.contact-nodes=" + String.join(",", place.addresses()),
                         "barrel.p2p.cookie=" + place.directory().getFileName(),
                         "barrel.p2p.data-dir=" + place.directory().resolve("data-" + place.port()));
-        if (place.contacts().indexOf(place.address()) == PacedApplication.CALLEE) {
-            builder.sources(PriceList.class);
-        }
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The processes of one {@link Variant}: each {@link PacedApplication}, followed by the server they need, if any. */
+/** The processes of one {@link Variant}: each application, followed by the server they need, if any. */
 record Deployment(List<Child> applications, List<Child> processes) {
 
     /** Clients show no certificate, as with most hosted servers. */
@@ -17,8 +17,7 @@ record Deployment(List<Child> applications, List<Child> processes) {
     static final int SERVER = 3;
 
     /** Starts the applications concurrently, and waits until they are ready. */
-    static Deployment start(Variant<Middleware> variant, Children children) throws IOException {
-        Middleware middleware = variant.system();
+    static Deployment start(Variant<Middleware> variant, Children children, Class<?> program) throws IOException { Middleware middleware = variant.system();
         int port = Network.address(SERVER).getPort();
         List<Child> servers = switch (middleware) {
             case REDIS -> List.of(redis("--port " + port, children));
@@ -35,7 +34,7 @@ record Deployment(List<Child> applications, List<Child> processes) {
                     List.of(middleware.name(), children.directory().toString()));
             arguments.addAll(Place.arguments(addresses.get(host), addresses));
             applications.add(children.start(
-                    Network.on(host, children.java(PacedApplication.class, variant, options, arguments))));
+                    Network.on(host, children.java(program, variant, options, arguments))));
         }
         applications.forEach(application -> application.ask("started"));
         applications.forEach(application -> application.ask("connected"));

@@ -10,8 +10,8 @@ enum Middleware implements Variant.Subject {
     BARREL("Barrel P2P", 3, "barrel-p2p-spring-boot-starter"),
     HTTP("RestClient, no TLS", 2, "httpclient5"),
     HTTPS("RestClient, TLS", 2, "httpclient5"),
-    REDIS("Redis pub/sub, no TLS", 3, RedisOperations.JARS),
-    REDIS_TLS("Redis pub/sub, TLS", 3, RedisOperations.JARS),
+    REDIS("Redis, no TLS", 3, RedisOperations.JARS),
+    REDIS_TLS("Redis, TLS", 3, RedisOperations.JARS),
     HAZELCAST("Hazelcast, no TLS", 3, "hazelcast");
 
     private final String title;

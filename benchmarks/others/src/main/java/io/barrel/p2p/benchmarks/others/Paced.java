@@ -17,7 +17,7 @@ public final class Paced {
                 .filter(variant -> !operations(variant).isEmpty())
                 .toList();
         Rounds.run(settings, variants, Deployment.SERVER + 1, List.of(), (variant, children, network, results) -> {
-            Deployment deployment = Deployment.start(variant, children);
+            Deployment deployment = Deployment.start(variant, children, PacedApplication.class);
             new PacedRun(deployment, network, operations(variant), settings.time(), results).run();
         });
     }

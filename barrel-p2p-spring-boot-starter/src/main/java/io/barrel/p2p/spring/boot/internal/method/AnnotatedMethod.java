@@ -6,8 +6,10 @@ import io.barrel.p2p.spring.boot.internal.support.IgnoredConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Nullness;
 import org.springframework.core.ResolvableType;
@@ -168,6 +171,37 @@ public final class AnnotatedMethod {
                     "Write one method for each " + what + ", or use one " + what + " for all these payloads.");
         }
         return destination;
+    }
+
+    /** As {@link #resolve}, for a duration from zero to one day. */
+    public Duration resolveWait(String what, String text) {
+        return parseWait(resolve(what, text, AnnotatedMethod::parseWait, "Give a duration such as \"2m\"."));
+    }
+
+    private static Duration parseWait(String text) {
+        Duration wait = DurationStyle.detectAndParse(text);
+        if (wait.isNegative() || wait.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("it must be from 0s to 1d");
+        }
+        return wait;
+    }
+
+    /**
+     * Throws {@link InvalidMethodException} unless a proxy can intercept it.
+     *
+     * @param unguarded how it would run, such as {@code on every node}
+     */
+    public void requireInterceptable(String unguarded) {
+        int modifiers = method.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC);
+        String effect = ", so a proxy cannot prevent it from running " + unguarded;
+        if (modifiers != 0) {
+            throw invalid("is " + Modifier.toString(modifiers) + effect, "Make it neither private, final nor static.");
+        }
+        if (Modifier.isFinal(method.getDeclaringClass().getModifiers())) {
+            throw invalid(
+                    "is in a final class" + effect,
+                    "Remove final from the class; in Kotlin, use the plugin kotlin-spring.");
+        }
     }
 
     /** Creates an exception for this method. The problem continues a sentence that begins with the method's name. */

@@ -36,6 +36,7 @@ export const ANSWERS = {
     "GET connections": keys("connections", "total"),
     "GET events": keys("events", "total"),
     "GET gossip": keys("eager", "lazy"),
+    "GET keyLocks": keys("locks", "total"),
     "GET leaders": keys("leaders", "total"),
     "GET maps": keys("maps", "total"),
     "GET maps/*": keys("map", "total"),

@@ -14,6 +14,7 @@ import {database} from "./panel-database.js";
 import {events} from "./panel-events.js";
 import {gossip} from "./panel-gossip.js";
 import {jobs} from "./panel-jobs.js";
+import {keyLocks, rateLimits} from "./panel-keyed.js";
 import {keys} from "./panel-keys.js";
 import {leaders} from "./panel-leaders.js";
 import {maps} from "./panel-maps.js";
@@ -31,7 +32,7 @@ export const views = [
     {id: "overview", title: "Overview", rows: [[[problems, overlay], [node, events]]]},
     {id: "members", title: "Members and links", rows: [[members], [connections], [services, gossip], [streams]]},
     {id: "jobs", title: "Jobs and reminders", rows: [[jobs], [reminders]]},
-    {id: "leaders", title: "Leaders and shards", rows: [[leaders], [shards], [conflicts]]},
+    {id: "leaders", title: "Leaders and shards", rows: [[leaders], [shards], [keyLocks], [rateLimits], [conflicts]]},
     {id: "data", title: "Data", rows: [[maps], [caches], [replication, backups], [database]]},
     {id: "security", title: "Security", rows: [[authentication, keys]]},
 ];

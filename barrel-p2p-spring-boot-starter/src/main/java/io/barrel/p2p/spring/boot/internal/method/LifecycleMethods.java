@@ -1,6 +1,5 @@
-package io.barrel.p2p.spring.boot.leader;
+package io.barrel.p2p.spring.boot.internal.method;
 
-import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -12,13 +11,18 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
-/** Refuses {@link LeaderOnly} on the init and destroy methods of a bean, which Spring calls without the proxy. */
-final class LifecycleMethods {
+/** Refuses an annotation that needs a proxy on the init and destroy methods of a bean, which Spring calls directly. */
+public final class LifecycleMethods {
 
     private LifecycleMethods() {}
 
-    /** Throws {@link InvalidMethodException} for such a method. */
-    static void refuse(AnnotatedMethod annotated) {
+    /**
+     * Throws {@link InvalidMethodException} for such a method.
+     *
+     * @param unguarded how it would run, such as {@code on every node}
+     * @param atDestroy what to do instead of a destroy method, as a sentence
+     */
+    public static void refuse(AnnotatedMethod annotated, String unguarded, String atDestroy) {
         Method method = annotated.method();
         if (method.getParameterCount() > 0) {
             return;
@@ -29,7 +33,7 @@ final class LifecycleMethods {
                 || implementsCallback(annotated, InitializingBean.class, "afterPropertiesSet")
                 || (definition != null && isAmong(method, definition.getInitMethodNames()))) {
             throw annotated.invalid(
-                    "would run on every node: Spring calls an init method such as @PostConstruct without the proxy,"
+                    "would run " + unguarded + ": Spring calls an init method such as @PostConstruct without the proxy,"
                             + " and before the node starts",
                     "Use @EventListener(ApplicationReadyEvent.class) instead.");
         }
@@ -37,9 +41,9 @@ final class LifecycleMethods {
                 || implementsCallback(annotated, DisposableBean.class, "destroy")
                 || (definition != null && isAmong(method, definition.getDestroyMethodNames()))) {
             throw annotated.invalid(
-                    "would run on every node: Spring calls a destroy method such as @PreDestroy without the proxy,"
+                    "would run " + unguarded + ": Spring calls a destroy method such as @PreDestroy without the proxy,"
                             + " and after the node has stopped",
-                    "Listen to the election's Candidacy instead, which reports the end of a leadership.");
+                    atDestroy);
         }
     }
 
