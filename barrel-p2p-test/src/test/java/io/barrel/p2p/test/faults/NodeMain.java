@@ -52,8 +52,9 @@ import java.util.stream.Stream;
  * event 1767225600000 servicedown n1@faults prices-0
  * </pre>
  *
- * and what {@link NodeServiceCommands}, {@link NodeLeaderCommands}, {@link NodeJobCommands}, {@link NodeMapCommands}
- * and {@link NodeStreamCommands} print. It stops when its input ends, because then the test is gone.
+ * and what {@link NodeServiceCommands}, {@link NodeLeaderCommands}, {@link NodeJobCommands}, {@link NodeMapCommands},
+ * {@link NodeLockCommands} and {@link NodeStreamCommands} print. It stops when its input ends, because then
+ * the test is gone.
  */
 final class NodeMain {
 
@@ -116,6 +117,7 @@ final class NodeMain {
             NodeStreamCommands streams,
             MeterRegistry meters)
             throws IOException {
+        NodeLockCommands locks = new NodeLockCommands(node);
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             if (line.equals("views")) {
@@ -147,6 +149,7 @@ final class NodeMain {
                         .or(() -> leaders.execute(answered))
                         .or(() -> jobs.execute(answered))
                         .or(() -> maps.execute(answered))
+                        .or(() -> locks.execute(answered))
                         .or(() -> streams.execute(answered))
                         .orElseThrow(() -> new IllegalArgumentException("not a command: " + answered)));
             }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Runs the commands of a rate limiter on the owners of their keys. For the starter, which knows Bucket4j. Any thread. */
+/** Runs the commands of a rate limiter on the owners of their keys. The starter knows Bucket4j. Any thread. */
 public final class BucketsClient {
 
     /** The maximum length of a key, in characters. */

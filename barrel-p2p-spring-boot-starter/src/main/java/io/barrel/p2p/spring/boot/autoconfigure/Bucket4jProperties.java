@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -14,4 +15,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties(P2pProperties.PREFIX + ".bucket4j")
 public record Bucket4jProperties(
         @DefaultValue("true") boolean enabled,
-        @DefaultValue("20") int heapPercent) {}
+        @DefaultValue("20") int heapPercent) {
+
+    /** Checks the bounds. */
+    public Bucket4jProperties {
+        ConfigChecks.range("bucket4j.heap-percent", heapPercent, 1, 50);
+    }
+}

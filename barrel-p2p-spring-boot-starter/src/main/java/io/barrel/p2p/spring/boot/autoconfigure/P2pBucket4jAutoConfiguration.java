@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.spring.boot.internal.bucket4j.P2pProxyManager;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
@@ -44,7 +43,7 @@ public final class P2pBucket4jAutoConfiguration {
             Bucket4jProperties properties,
             ObjectProvider<ClientSideConfig> configs,
             ObjectProvider<ExpirationAfterWriteStrategy> expirations) {
-        ConfigChecks.range("bucket4j.heap-percent", properties.heapPercent(), 1, 50);
+
         ClientSideConfig config = configs.getIfAvailable(ClientSideConfig::getDefault);
         ExpirationAfterWriteStrategy expiration = expirations.getIfAvailable();
         return new P2pProxyManager(

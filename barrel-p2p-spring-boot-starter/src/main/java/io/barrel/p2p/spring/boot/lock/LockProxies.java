@@ -7,7 +7,9 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.context.EnvironmentAware;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
@@ -15,17 +17,29 @@ import org.springframework.core.env.Environment;
  * Creates a proxy for each bean with {@link P2pLock} methods. It takes the lock before a transaction begins, and on the
  * thread that runs an {@code @Async} method.
  */
-final class LockProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+final class LockProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor implements EnvironmentAware {
 
     private static final long serialVersionUID = 1L;
     private static final Pointcut METHODS = new AnnotationMatchingPointcut(null, P2pLock.class, true);
 
-    LockProxies(ConfigurableBeanFactory beans, Environment environment, Supplier<P2pLocks> locks) {
-        this.advisor = new DefaultPointcutAdvisor(METHODS, new LockInterceptor(beans, locks));
-        setProxyTargetClass(environment.getProperty("spring.aop.proxy-target-class", Boolean.class, Boolean.TRUE));
+    private final transient Supplier<P2pLocks> locks;
+
+    LockProxies(Supplier<P2pLocks> locks) {
+        this.locks = locks;
         setBeforeExistingAdvisors(true);
         // After the post-processor of transactions, and before that of @LeaderOnly, so that only the leader locks.
         setOrder(Ordered.LOWEST_PRECEDENCE - 2);
+    }
+
+    @Override
+    public void setBeanFactory(BeanFactory beans) {
+        super.setBeanFactory(beans);
+        this.advisor = new DefaultPointcutAdvisor(METHODS, new LockInterceptor((ConfigurableBeanFactory) beans, locks));
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        setProxyTargetClass(environment.getProperty("spring.aop.proxy-target-class", Boolean.class, Boolean.TRUE));
     }
 
     @Override

@@ -10,7 +10,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 
 /** Auto-configuration of {@link P2pLocks} and {@link P2pLock} methods. */
 @AutoConfiguration(afterName = "io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration")
@@ -28,9 +27,8 @@ public final class P2pLockAutoConfiguration {
     /** Needed in each context, because it processes only beans of its own context. */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    static LockProxies p2pLockProxies(
-            ConfigurableListableBeanFactory beans, Environment environment, ObjectProvider<P2pLocks> locks) {
-        return new LockProxies(beans, environment, locks::getObject);
+    static LockProxies p2pLockProxies(ObjectProvider<P2pLocks> locks) {
+        return new LockProxies(locks::getObject);
     }
 
     @Bean

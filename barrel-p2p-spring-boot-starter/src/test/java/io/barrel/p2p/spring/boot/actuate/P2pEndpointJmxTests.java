@@ -46,6 +46,7 @@ class P2pEndpointJmxTests {
                             "scope",
                             "leaders",
                             "leader",
+                            "keyLocks",
                             "locks",
                             "shards",
                             "shard",

@@ -66,8 +66,8 @@ class BoundsInReferenceTests {
         assertThat(refused(bound.property(), bound.beyond())).isEqualTo(bound.property());
     }
 
-    /** Binds the properties that are otherwise read only with a database or with health. */
-    @EnableConfigurationProperties({JdbcProperties.class, HealthProperties.class})
+    /** Binds the properties that are otherwise read only with a database, with health or with Bucket4j. */
+    @EnableConfigurationProperties({JdbcProperties.class, HealthProperties.class, Bucket4jProperties.class})
     static class OfOtherConfigurations {}
 
     /** The property that stops the start; null if none does. */

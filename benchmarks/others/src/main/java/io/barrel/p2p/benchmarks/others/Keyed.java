@@ -11,9 +11,9 @@ import java.util.List;
 public final class Keyed {
 
     private static final List<String> OPERATIONS = List.of("LOCK", "CONSUME");
-    private static final int KEYS = 1_000;
+    private static final int KEYS = 200;
     private static final int CALLERS = 8;
-    private static final int WARM_UPS = 3;
+    
 
     private final List<Child> applications;
     private final long millis;
@@ -34,21 +34,23 @@ public final class Keyed {
         Rounds.run(settings, variants, Deployment.SERVER + 1, List.of("-Xmx256m"), (variant, children, network, results) -> {
             Keyed run = new Keyed(Deployment.start(variant, children, KeyedApplication.class).applications(), settings.time().toMillis(), results);
             network.set(Delay.NONE);
-            for (int i = 0; i < WARM_UPS; i++) {
-                for (String operation : OPERATIONS) {
-                    run.rate(run.applications, operation, KEYS, CALLERS);
-                    run.rate(run.applications, operation, 0, CALLERS);
-                }
-            }
-            for (Delay delay : Delay.CHOSEN) {
-                network.set(delay);
-                OPERATIONS.forEach(operation -> run.measure(operation, delay));
-            }
             if (variant.system() == Middleware.BARREL) {
-                network.set(Delay.NONE);
                 OPERATIONS.forEach(run::measureAMillionKeys);
             }
+            WarmUp.run("Locks and rate limits", run.applications, results, () -> run.warmUp(network));
+            for (Delay delay : Delay.CHOSEN) {
+                network.set(delay);
+                OPERATIONS.forEach(operation -> run.measure(operation, delay)); }
         });
+    }
+
+    private void warmUp(Network network) {
+        for (String operation : OPERATIONS) {
+            network.set(Delay.NONE);
+            rate(applications, operation, KEYS, 1);
+            network.set(Delay.CHOSEN.getLast());
+            rate(applications, operation, KEYS, CALLERS);
+        }
     }
 
     private static String title(String operation) {
@@ -69,8 +71,14 @@ public final class Keyed {
         for (double keys = 0; keys < 1_000_000; keys += rates.getLast() * millis / 1_000) {
             rates.add(rate(applications, operation, 0, 8 * CALLERS));
         }
-        results.add(new Figure(title(operation) + ", a million new keys, first interval", "calls/s"), rates.getFirst());
-        results.add(new Figure(title(operation) + ", a million new keys, last interval", "calls/s"), rates.getLast());
+        int middle = rates.size() / 2;
+        String what = title(operation) + ", a million new keys, ";
+        results.add(new Figure(what + "first half", "calls/s"), mean(rates.subList(0, middle)));
+        results.add(new Figure(what + "second half", "calls/s"), mean(rates.subList(middle, rates.size())));
+    }
+
+    private static double mean(List<Double> rates) {
+        return rates.stream().mapToDouble(rate -> rate).average().orElseThrow();
     }
 
     /** Calls a second, of all those applications together. */

@@ -23,7 +23,7 @@ final class BucketCommand {
 
     private BucketCommand() {}
 
-    /** As {@link BucketFunction#apply}. Bucket4j's own transaction would read the system's clock, and not the node's. */
+    /** As {@link BucketFunction#apply}. Bucket4j's own transaction would not read the clock of the node. */
     static BucketFunction.Effect run(byte @Nullable [] state, byte[] command, long wallMillis) {
         Version version = Versions.getOldest();
         try {
