@@ -232,16 +232,18 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * Locks by key. The same instance across restarts, but a stop ends the locks of this node.
+     * Locks by key, in which the node takes part from the first call on. The same instance across restarts, but a stop
+     * ends the locks of this node.
      *
      * @since 0.1.0+10
      */
     public DistributedLocks locks() {
+        capabilities.locks.enable();
         return capabilities.locks;
     }
 
     /**
-     * As {@link #locks()}, with what the starter needs beyond that.
+     * As {@link #locks()} without taking part, and with what the starter needs beyond that.
      *
      * @hidden
      */

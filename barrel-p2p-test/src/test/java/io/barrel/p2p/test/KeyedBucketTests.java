@@ -49,6 +49,20 @@ class KeyedBucketTests {
     }
 
     @Test
+    void nodeThatHasNotUsedBucketsYetTakesThemOver() {
+        cluster = TestCluster.inMemory(2);
+        cluster.nodes().forEach(node -> node.p2p().buckets().offer(KeyedScenario.COUNTER, 10));
+        cluster.advance(Duration.ofSeconds(15));
+        assertThat(cluster.node(1).p2p().buckets().status()).isEmpty();
+        KeyedScenario.enable(cluster.node(0));
+        countAll(cluster.node(0), KEYS);
+
+        cluster.stop(cluster.node(0));
+
+        assertThat(countAll(cluster.node(1), KEYS)).containsOnly(2L);
+    }
+
+    @Test
     void crashRefillsOnlyTheBucketsOfThatOwnerOnce() {
         start(3);
         countAll(cluster.node(0), KEYS);

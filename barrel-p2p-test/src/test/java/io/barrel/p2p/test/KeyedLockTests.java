@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.barrel.p2p.engine.StartConfig;
+import io.barrel.p2p.internal.node.DataUse;
 import io.barrel.p2p.lock.DistributedLock;
 import io.barrel.p2p.lock.DistributedLocks;
 import io.barrel.p2p.lock.LockLostException;
@@ -240,6 +242,40 @@ class KeyedLockTests {
         cluster.advance(Duration.ofSeconds(1));
 
         assertThat(next).allMatch(lock -> lock.isDone() && lock.join().isHeld());
+    }
+
+    @Test
+    void firstLockOfAMemberWaitsForAHolderThatHasLeft() {
+        cluster = TestCluster.inMemory(2);
+        DistributedLock held = locks(0).acquire("a", MINUTE);
+        cluster.node(0).p2p().leave();
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(locks(1).tryAcquire("a")).isEmpty();
+        held.close();
+        assertThat(locks(1).tryAcquire("a")).isPresent();
+    }
+
+    @Test
+    void onlySeedNodeWithAnEmptyDiskListensForHoldersBeforeItGrants() {
+        cluster = TestCluster.builder(2)
+                .configure((node, index) -> node.contactNodes(List.of("10.0.0.3:9100"))
+                        .with(StartConfig.builder().forceStart(index < 2).build()))
+                .inMemory();
+        cluster.node(1).p2p().membership().join(cluster.node(0).contact());
+        cluster.advance(MINUTE);
+        List<DistributedLock> held = holdAll(0);
+        TestNode seed = cluster.add();
+        seed.p2p().declare(DataUse.NONE);
+        cluster.partition(seed);
+        List<CompletableFuture<DistributedLock>> next = awaitAll(2);
+        cluster.advance(Duration.ofMillis(1_500));
+
+        cluster.heal();
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(next).noneMatch(CompletableFuture::isDone);
+        assertThat(held).allMatch(DistributedLock::isHeld);
     }
 
     @ParameterizedTest

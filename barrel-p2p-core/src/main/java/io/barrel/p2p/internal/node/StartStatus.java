@@ -22,4 +22,12 @@ public record StartStatus(
 
     /** The status of a node that is stopped, or has just started. */
     public static final StartStatus STARTING = new StartStatus(null, false, false, false, false, false);
+
+    /** Whether the node still searches or listens for running members, or some have dialled it in vain. */
+    public boolean mayMissRunningMembers() {
+        return !hasPassed
+                && (awaited == null
+                        || awaited.reason() == StartWait.Reason.SEARCHING
+                        || awaited.reason() == StartWait.Reason.FAILED_DIALS);
+    }
 }

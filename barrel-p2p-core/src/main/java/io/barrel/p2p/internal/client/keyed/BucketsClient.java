@@ -27,7 +27,6 @@ public final class BucketsClient {
     private final long heapBytes;
     private final LongAdder completed = new LongAdder();
     private final LongAdder failed = new LongAdder();
-    private volatile long maxBytes;
 
     /**
      * The buckets on this node.
@@ -49,11 +48,17 @@ public final class BucketsClient {
     }
 
     /** Takes part, and so owns buckets within that share of the heap. Only the first call counts. */
-    public synchronized void enable(BucketFunction function, int heapPercent) {
-        if (!driver.isEnabled()) {
-            maxBytes = heapBytes / 100 * heapPercent;
-            driver.enable((self, run, ports) -> new KeyedBuckets(self, run, ports, function, maxBytes));
-        }
+    public void enable(BucketFunction function, int heapPercent) {
+        driver.enable(machines(function, heapPercent));
+    }
+
+    /** As {@link #enable}, but only once another node of the scope has buckets. */
+    public void offer(BucketFunction function, int heapPercent) {
+        driver.offer(machines(function, heapPercent));
+    }
+
+    private KeyedDriver.Factory<KeyedBuckets> machines(BucketFunction function, int heapPercent) {
+        return (self, run, ports) -> new KeyedBuckets(self, run, ports, function, heapBytes / 100 * heapPercent);
     }
 
     /** Empty unless this node takes part. */
@@ -63,7 +68,7 @@ public final class BucketsClient {
                         SeatsStatus.of(driver),
                         driver.read(KeyedBuckets::size),
                         driver.read(KeyedBuckets::bytes),
-                        maxBytes))
+                        driver.read(KeyedBuckets::maxBytes)))
                 : Optional.empty();
     }
 
@@ -121,7 +126,7 @@ public final class BucketsClient {
                 .description("Heap used by buckets")
                 .baseUnit("bytes")
                 .register(registry);
-        Gauge.builder("barrel.p2p.bucket.memory.max", () -> maxBytes)
+        Gauge.builder("barrel.p2p.bucket.memory.max", () -> driver.read(KeyedBuckets::maxBytes))
                 .description("Heap limit for buckets")
                 .baseUnit("bytes")
                 .register(registry);

@@ -50,6 +50,8 @@ final class KeyedDriver<M extends KeyedMachine> implements Capability, SeatListe
     private final Claims claims;
     private @Nullable Factory<M> factory;
     private volatile boolean isEnabled;
+    private volatile @Nullable Factory<M> offered;
+    private volatile boolean isUsedElsewhere;
     private volatile @Nullable Run current;
 
     KeyedDriver(String group, KeyedServices services) {
@@ -70,6 +72,19 @@ final class KeyedDriver<M extends KeyedMachine> implements Capability, SeatListe
                     isEnabled = true;
                 }
             }
+        }
+    }
+
+    /** Takes part as soon as another node of the scope does, so that it can take over the state of that one. */
+    void offer(Factory<M> machines) {
+        offered = machines;
+        followOthers();
+    }
+
+    private void followOthers() {
+        Factory<M> machines = offered;
+        if (machines != null && isUsedElsewhere) {
+            enable(machines);
         }
     }
 
@@ -121,7 +136,9 @@ final class KeyedDriver<M extends KeyedMachine> implements Capability, SeatListe
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof ClaimReplica.Reviewed reviewed && reviewed.group().equals(group)) {
-            post(machine -> {});
+            isUsedElsewhere = reviewed.hasParticipants();
+            followOthers();
+            post(machine -> machine.onDeparted(reviewed.departed()));
         }
     }
 
@@ -156,6 +173,7 @@ final class KeyedDriver<M extends KeyedMachine> implements Capability, SeatListe
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private GroupView view = GroupView.NONE;
+        private boolean isStarting = true;
         private boolean hasLeft;
         private boolean isFlushPosted;
         private boolean isStopping;
@@ -206,7 +224,8 @@ final class KeyedDriver<M extends KeyedMachine> implements Capability, SeatListe
                 latest.participants().forEach(participant -> participants.add(participant.node()));
                 machine.onParticipants(participants, hasLeft);
             }
-            machine.onHealth(claims.isBlocked(group), claims.isResponsive(false));
+            isStarting = isStarting && node.mayHaveUnmetMembers();
+            machine.onHealth(isStarting || claims.isBlocked(group), claims.isResponsive(false));
         }
 
         /** A task of its own, so that the messages of the inputs that are queued by now share their packets. */

@@ -32,6 +32,9 @@ public interface KeyedPort extends ClaimPort {
     /** Whether it has left its cluster. */
     boolean hasLeft();
 
+    /** Whether this starting node still listens for running members, or some dial it in vain, until its timeout. */
+    boolean mayHaveUnmetMembers();
+
     /** The members. */
     RosterView roster();
 

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link DistributedLocks}. The node takes part from the first call on, also after restarts. Any thread may
+ * Implements {@link DistributedLocks}. The node takes part from {@link #enable} on, also after restarts. Any thread may
  * call it, and the locks of the blocking calls are in a concurrent map.
  */
 public final class LocksClient implements DistributedLocks {
@@ -57,7 +57,7 @@ public final class LocksClient implements DistributedLocks {
         return driver;
     }
 
-    /** Takes part before the first call, so that this need not wait for an owner. */
+    /** Takes part from now on. Before the first request. */
     public void enable() {
         driver.enable(KeyedLocks::new);
     }
@@ -193,7 +193,6 @@ public final class LocksClient implements DistributedLocks {
         Grant(String key, Duration wait, @Nullable Owner owner) {
             super(key, wait.plusNanos(999_999).toMillis());
             this.owner = owner;
-            enable();
             this.run = driver.current();
         }
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.internal.base.clock.NodeClock;
@@ -551,6 +552,15 @@ public final class NodeEngine
     @Override
     public GossipStatus gossip() {
         return driver.publisher().gossip();
+    }
+
+    @Override
+    public boolean mayHaveUnmetMembers() {
+        Duration timeout =
+                context.settings.options(StartConfig.class, StartConfig.DEFAULT).bootstrapTimeout();
+        return startStatus().mayMissRunningMembers()
+                && roster().countPresent() <= 1
+                && timeInState().compareTo(timeout) < 0;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.claim;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
@@ -15,8 +16,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -299,6 +302,17 @@ final class ClaimGroup {
         return all(selected)
                 .anyMatch(each ->
                         !each.claim().exclusive() && each.party().scope().shares(localScope));
+    }
+
+    /** The nodes of this scope that have a claim and have left the cluster. */
+    List<NodeId> departed(Function<NodeId, @Nullable MemberLiveness> roster) {
+        return all(node -> Optional.ofNullable(roster.apply(node))
+                        .filter(MemberLiveness::left)
+                        .isPresent())
+                .filter(each -> each.party().scope().shares(localScope))
+                .map(each -> each.party().node())
+                .sorted()
+                .toList();
     }
 
     private Stream<ClaimEntry> all(Predicate<NodeId> selected) {

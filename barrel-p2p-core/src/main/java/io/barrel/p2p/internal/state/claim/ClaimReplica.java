@@ -52,8 +52,12 @@ public final class ClaimReplica extends OwnedState {
     /** The group of the buckets of rate limits. Each side of a network partition has its own. */
     public static final String BUCKETS = KEYED_PREFIX + "buckets";
 
-    /** The participants of a group with {@link #KEYED_PREFIX} may have changed, or whether this node may work there. */
-    public record Reviewed(String group) implements StateNotice {}
+    /**
+     * The participants of a group with {@link #KEYED_PREFIX} may have changed, or whether this node may work there.
+     *
+     * @param departed the former participants that have left the cluster, and may still run
+     */
+    public record Reviewed(String group, boolean hasParticipants, List<NodeId> departed) implements StateNotice {}
 
     /** The group in which the candidates of elections with a quorum announce themselves. Its seat is never taken. */
     private static final String QUORUM_GROUP = "quorum:";
@@ -485,9 +489,10 @@ public final class ClaimReplica extends OwnedState {
                 participation.review(group, mayClaim(name, participation), linkedSince, readUntil, quietAt, now());
                 participation.wakeAt(group.yieldsUntil());
                 publishClaim(name, participation, group);
-                if (name.startsWith(KEYED_PREFIX)) {
-                    output(new StateOutput.Notify(new Reviewed(name)));
-                }
+            }
+            if (name.startsWith(KEYED_PREFIX)) {
+                boolean isUsed = !group.view().participants().isEmpty();
+                output(new StateOutput.Notify(new Reviewed(name, isUsed, group.departed(this::liveness))));
             }
             if (group.isEmpty() && participations.get(name) == null) {
                 groups.remove(name);

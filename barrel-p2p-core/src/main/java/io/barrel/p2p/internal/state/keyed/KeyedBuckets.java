@@ -95,6 +95,11 @@ public final class KeyedBuckets extends KeyedMachine {
         return table.bytes();
     }
 
+    /** How much they may take. Any thread. */
+    public long maxBytes() {
+        return table.maxBytes();
+    }
+
     /** Has the owner of a key run a command, within so many milliseconds. An empty one removes the bucket. */
     public void execute(String key, byte[] bytes, long timeoutMillis, Caller caller) {
         Command command = new Command(nextId(), key, ByteString.copyFrom(bytes), caller);

@@ -96,7 +96,8 @@ public final class KeyedLocks extends KeyedMachine {
         if (open >= DistributedLocks.MAX_LOCKS || bytes[ticket.seat] + ticket.size > MAX_SEAT_BYTES) {
             ticket.onRefused(
                     Reason.UNAVAILABLE,
-                    "this node holds or awaits " + open + " locks already. Close each lock that you acquire");
+                    "this node holds or awaits " + open
+                            + " locks already. Close each lock, and take fewer in one transaction");
             return;
         }
         ticket.since = now;
@@ -275,7 +276,7 @@ public final class KeyedLocks extends KeyedMachine {
             } else if (ticket != null && signal.kind() == Kind.DENIED && ticket.token() == 0) {
                 // A report that crossed this denial may have put the request on the owner's table again.
                 release(ticket);
-                ticket.onRefused(Reason.BUSY, "another caller holds it");
+                ticket.onRefused(Reason.BUSY, "it is still held");
             }
         }
     }
@@ -303,7 +304,9 @@ public final class KeyedLocks extends KeyedMachine {
             release(ticket);
             ticket.onRefused(
                     Reason.UNAVAILABLE,
-                    (mayServe ? describeOwner(ticket.seat) : "this node is cut off from its cluster, or has paused")
+                    (mayServe
+                                    ? describeOwner(ticket.seat)
+                                    : "this node is cut off, has paused, or waits for its cluster or the lease of its scope")
                             + ". Try again later");
             return;
         }

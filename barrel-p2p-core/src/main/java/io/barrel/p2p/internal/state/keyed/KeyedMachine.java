@@ -12,6 +12,7 @@ import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,7 @@ public abstract sealed class KeyedMachine permits KeyedLocks, KeyedBuckets {
     private final long[] floors = new long[SEATS];
     private final Map<Integer, Owned> owned = new TreeMap<>();
     private final Deque<KeyedMessage> toSelf = new ArrayDeque<>();
+    private List<NodeId> departed = List.of();
     private long lastId;
     private boolean isStopped;
     private volatile int openSeats;
@@ -148,6 +150,11 @@ public abstract sealed class KeyedMachine permits KeyedLocks, KeyedBuckets {
         peers.update(participants, hasLeft, now);
     }
 
+    /** Takes the former participants that have left the cluster. */
+    public final void onDeparted(List<NodeId> nodes) {
+        departed = nodes;
+    }
+
     /**
      * Takes the state of this node.
      *
@@ -162,6 +169,10 @@ public abstract sealed class KeyedMachine permits KeyedLocks, KeyedBuckets {
         if (!mayServe() || isStopped) {
             ports.decline(seat, fence);
             return;
+        }
+        if (Arrays.stream(sessions).allMatch(Objects::isNull)) {
+            // No peer may know the nodes that have used the feature before this one.
+            departed.forEach(node -> peers.onMentioned(node, now));
         }
         Owned own = new Owned(fence);
         owned.put(seat, own);

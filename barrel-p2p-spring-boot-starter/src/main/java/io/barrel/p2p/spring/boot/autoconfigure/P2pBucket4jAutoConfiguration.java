@@ -8,6 +8,7 @@ import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -17,8 +18,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration of Bucket4j's proxy managers. They are lazy, so that a node whose application uses only local
- * buckets owns none. Spring Cloud Gateway looks for the asynchronous one, and takes Redis if it has that.
+ * Auto-configuration of Bucket4j's proxy managers. They are lazy, so that nodes whose application uses only local
+ * buckets own none. Spring Cloud Gateway looks for the asynchronous one, and takes Redis if it has that.
  */
 @AutoConfiguration(
         after = P2pAutoConfiguration.class,
@@ -35,6 +36,11 @@ import org.springframework.context.annotation.Lazy;
         })
 @EnableConfigurationProperties(Bucket4jProperties.class)
 public final class P2pBucket4jAutoConfiguration {
+
+    @Bean
+    SmartInitializingSingleton p2pBucketOwner(BarrelP2p node, Bucket4jProperties properties) {
+        return () -> P2pProxyManager.standBy(node, properties.heapPercent());
+    }
 
     @Bean
     @Lazy

@@ -31,6 +31,11 @@ public final class P2pProxyManager extends AbstractProxyManager<String> {
         buckets.enable(BucketCommand::run, heapPercent);
     }
 
+    /** Has the node own buckets once another one does, even if nothing has created a proxy manager here. */
+    public static void standBy(BarrelP2p node, int heapPercent) {
+        node.buckets().offer(BucketCommand::run, heapPercent);
+    }
+
     @Override
     protected <T> CommandResult<T> execute(String key, Request<T> request) {
         return resultOf(await(send(key, request)), request);
