@@ -61,7 +61,7 @@ final class KeyedCodec {
         KeyedProto.KeyedMessage.Builder to =
                 KeyedProto.KeyedMessage.newBuilder().setSeat(message.seat()).setTerm(message.term());
         if (message instanceof Signal signal) {
-            to.setId(signal.value()).setSignal(signal.kind().ordinal());
+            to.setId(signal.value()).setSignal(KINDS.indexOf(signal.kind()));
         } else if (message instanceof Acquire acquire) {
             to.setAcquire(encode(acquire.lock()));
         } else if (message instanceof Grant grant) {

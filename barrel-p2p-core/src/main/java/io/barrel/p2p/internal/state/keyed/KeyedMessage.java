@@ -20,7 +20,7 @@ sealed interface KeyedMessage {
     /** A message with at most one number, which is the ID of a request unless its kind says otherwise. */
     record Signal(Kind kind, int seat, long term, long value) implements KeyedMessage {
 
-        /** The ordinals are on the wire. */
+        /** Their positions are on the wire, so new ones go to the end. */
         enum Kind {
             /** The sender is new to the receiver, or may have lost a message. It asks to be queried. */
             HELLO,
