@@ -4,6 +4,7 @@ import static io.barrel.testsupport.browser.Page.awaitPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.lock.DistributedLock;
 import io.barrel.p2p.schedule.HandlerOptions;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Recurrence;
@@ -11,6 +12,8 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RetryBackoff;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.spring.boot.lock.P2pLocks;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +73,26 @@ class ConsoleDetailsIT extends InBrowserTest {
             assertThat(page().rows("maps", "Entries by key")).containsExactly("None.");
             assertThat(browser().text("#maps .note")).isEmpty();
         });
+    }
+
+    @Test
+    void locksAndRateLimitsAppearOnceTheyAreUsed() {
+        page().show("leaders");
+        try (DistributedLock lock =
+                application().context.getBean(P2pLocks.class).acquire("invoice:7", Duration.ZERO)) {
+            application().context.getBean(ProxyManager.class);
+
+            awaitPage(() -> {
+                assertThat(page().rows("key-locks", "Locks that this node holds or awaits, oldest first"))
+                        .singleElement()
+                        .asString()
+                        .startsWith("invoice:7 | held | ")
+                        .endsWith(Long.toString(lock.fence().term()));
+                assertThat(browser().text("#rate-limits"))
+                        .contains(application().name() + ": 64");
+            });
+            page().assertAccessible();
+        }
     }
 
     @Test
