@@ -62,6 +62,7 @@ class ConsoleAnswersIT extends InBrowserTest {
             "GET connections",
             "GET events",
             "GET gossip",
+            "GET keyLocks",
             "GET leaders",
             "GET maps?search=name",
             "GET maps?name=flags&offset=0&limit=20",
