@@ -1,6 +1,7 @@
 package io.barrel.p2p.file;
 
 import io.barrel.p2p.file.PartialFiles.Part;
+import io.barrel.p2p.internal.base.Sha256;
 import io.barrel.p2p.internal.base.concurrent.ApplicationCode;
 import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.stream.PeerStream;
@@ -14,6 +15,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +63,9 @@ final class FileReceiver implements StreamHandler {
         Part part = parts.acquire(stream.node(), file);
         try {
             FileResponse.CONTINUE.write(stream.output(), part.length());
-            append(stream.input(), part.path(), file.length() - part.length());
+            String checksum = append(stream.input(), part, file.length() - part.length());
             parts.complete(part);
-            if (!FileHeader.of(file.name(), () -> Files.newInputStream(part.path()))
-                    .equals(file)) {
+            if (!checksum.equals(file.checksum())) {
                 return FileResponse.CHANGED;
             }
             handle(new ReceivedFile(stream.node(), file.name(), part.path(), file.length()));
@@ -85,8 +88,14 @@ final class FileReceiver implements StreamHandler {
         }
     }
 
-    private static void append(InputStream in, Path part, long length) throws IOException {
-        try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+    /** Returns the checksum of the whole file. */
+    private static String append(InputStream in, Part part, long length) throws IOException {
+        MessageDigest digest = Sha256.newDigest();
+        if (part.length() > 0) {
+            Files.copy(part.path(), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        }
+        try (OutputStream out = new DigestOutputStream(
+                Files.newOutputStream(part.path(), StandardOpenOption.CREATE, StandardOpenOption.APPEND), digest)) {
             byte[] chunk = new byte[CHUNK_BYTES];
             for (long remaining = length; remaining > 0; ) {
                 int count = in.read(chunk, 0, (int) Math.min(CHUNK_BYTES, remaining));
@@ -97,5 +106,6 @@ final class FileReceiver implements StreamHandler {
                 remaining -= count;
             }
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 }

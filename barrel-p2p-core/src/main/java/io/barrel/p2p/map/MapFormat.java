@@ -53,6 +53,7 @@ public interface MapFormat<T> {
 
     /**
      * Deserializes an object that any node may have written, also one with another version of the program.
+     * The result must depend only on the bytes, because {@link ReplicatedMap#get} may cache an immutable one.
      *
      * @param bytes read-only, from position to limit
      * @throws Exception if that is not possible: the entry is kept, and {@link ReplicatedMap#get} throws for it

@@ -44,8 +44,13 @@ public interface ReplicatedMap<K, V> {
     String name();
 
     /**
-     * The value of a key as this node knows it, deserialized at each call; empty if there is none. A thread reads its
-     * own writes at once, also with {@link #size} and {@link #snapshot}.
+     * The value of a key as this node knows it; empty if there is none. A thread reads its own writes at once, also
+     * with {@link #size} and {@link #snapshot}.
+     *
+     * <p>A mutable value is deserialized at each call, so the caller may change it. An immutable one may be cached
+     * while its bytes are unchanged: a string, a number, an enum, a {@code UUID}, a date or time, or a record of such
+     * values. A collection is immutable only if it comes from {@code List.copyOf}, {@code Set.copyOf} or {@code
+     * Map.copyOf}.
      *
      * @throws IllegalStateException if the key has a value that this program cannot read, or if the node does not run
      *     or is not synchronized in time

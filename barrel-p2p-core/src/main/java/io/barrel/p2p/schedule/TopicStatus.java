@@ -1,15 +1,10 @@
 package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.internal.base.InternalApi;
-import io.barrel.p2p.internal.state.task.JobState;
-import io.barrel.p2p.internal.state.task.ReminderCondition;
-import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.reminder.ReminderCounts;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The reminders of a topic, according to one node. Immutable. */
@@ -17,9 +12,7 @@ public final class TopicStatus {
 
     private final String topic;
     private final List<NodeId> nodes;
-    private final Map<ReminderCondition, Long> counts = new EnumMap<>(ReminderCondition.class);
-    private final long next;
-    private final long overrunning;
+    private final ReminderCounts.Snapshot counts;
     private final List<JobRun> lastRuns;
 
     /**
@@ -28,30 +21,11 @@ public final class TopicStatus {
      * @hidden
      */
     @InternalApi
-    public TopicStatus(
-            String topic,
-            List<NodeId> nodes,
-            Collection<ScheduleEntry> reminders,
-            List<JobRun> lastRuns,
-            long wallMillis) {
+    public TopicStatus(String topic, List<NodeId> nodes, ReminderCounts.Snapshot counts, List<JobRun> lastRuns) {
         this.topic = topic;
         this.nodes = List.copyOf(nodes);
         this.lastRuns = lastRuns;
-        long first = 0;
-        for (ScheduleEntry reminder : reminders) {
-            JobState state = reminder.state();
-            ReminderCondition condition = state == null ? null : ReminderCondition.of(state, wallMillis);
-            if (state != null && condition != null) {
-                counts.merge(condition, 1L, Long::sum);
-                long time = state.next();
-                first = time != 0 && (first == 0 || time < first) ? time : first;
-            }
-        }
-        this.next = first;
-        this.overrunning = reminders.stream()
-                .map(ScheduleEntry::state)
-                .filter(state -> state != null && state.isOverrunning(wallMillis))
-                .count();
+        this.counts = counts;
     }
 
     /** Its name. */
@@ -66,17 +40,17 @@ public final class TopicStatus {
 
     /** How many reminders are scheduled, without those that are overdue. */
     public long waiting() {
-        return count(ReminderCondition.WAITING);
+        return counts.waiting();
     }
 
     /** How many should have fired more than a minute ago: no node handles them, or all are busy. */
     public long overdue() {
-        return count(ReminderCondition.OVERDUE);
+        return counts.overdue();
     }
 
     /** How many were given up, and are kept until {@link Reminders#fireNow} or {@link Reminders#cancel}. */
     public long failed() {
-        return count(ReminderCondition.FAILED);
+        return counts.failed();
     }
 
     /**
@@ -84,16 +58,12 @@ public final class TopicStatus {
      * long}.
      */
     public long overrunning() {
-        return overrunning;
-    }
-
-    private long count(ReminderCondition condition) {
-        return counts.getOrDefault(condition, 0L);
+        return counts.overrunning();
     }
 
     /** When the next one fires, which has passed if one is overdue; empty if none is scheduled. */
     public Optional<Instant> next() {
-        return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
+        return counts.next() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(counts.next()));
     }
 
     /**

@@ -19,6 +19,9 @@ import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
+import io.micrometer.core.instrument.Measurement;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -39,6 +42,8 @@ public final class GrowthScenario implements Callable<Map<String, Map<String, Lo
 
     /** The key of the allocated bytes, which show the work of the JDK's collections. */
     static final String ALLOCATED = "allocated bytes";
+
+    static final String OBSERVE = "observe";
 
     private static final Duration EVENT = Duration.ofSeconds(20);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -92,10 +97,21 @@ public final class GrowthScenario implements Callable<Map<String, Map<String, Lo
             });
             count("use", cluster, useAll);
             assertThat(working.size()).isEqualTo(names.size());
+            observe(cluster.node(0).p2p());
             count("leave", cluster, () -> leave(cluster, cluster.node(0)));
             count("kill", cluster, () -> cluster.crash(cluster.node(1)));
         }
         return work;
+    }
+
+    /** Counts a scrape of all meters, and a poll of all checks. */
+    private void observe(BarrelP2p node) {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        node.metrics().bindTo(registry);
+        WorkCounter.poll();
+        registry.forEachMeter(meter -> meter.measure().forEach(Measurement::getValue));
+        node.problems().current();
+        work.put(OBSERVE, WorkCounter.poll());
     }
 
     /** Stops a node as an application does. */

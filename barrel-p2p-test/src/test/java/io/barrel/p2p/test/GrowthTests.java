@@ -53,6 +53,20 @@ class GrowthTests {
         assertThat(walks).as("from %d to %d", kind.size, size).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WAITING_REMINDERS", "MAP_ENTRIES"})
+    void metersAndChecksVisitNoEntry(Kind kind) throws Exception {
+        assertThat(observation(kind, FACTOR * kind.size))
+                .isPositive()
+                .isLessThan(observation(kind, kind.size) + kind.size);
+    }
+
+    private static long observation(Kind kind, int size) throws Exception {
+        return run(kind, size).get(GrowthScenario.OBSERVE).values().stream()
+                .mapToLong(count -> count)
+                .sum();
+    }
+
     /** A method counts with its costliest event, because a periodic sweep may fall into any of them. */
     private static long baseline(Map<String, Map<String, Long>> work, String event, String what) {
         return work.entrySet().stream()

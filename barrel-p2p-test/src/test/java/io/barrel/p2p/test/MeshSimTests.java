@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Clusters of up to 16 nodes with the active view that the manual recommends, judged by what their listeners get. */
+/** Clusters of up to 16 nodes with an active view that holds all members, judged by what their listeners get. */
 @Tag("long")
 @Tag("seeds")
 class MeshSimTests implements SimProtocols.Listener {

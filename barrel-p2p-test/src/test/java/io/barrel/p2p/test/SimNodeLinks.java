@@ -53,7 +53,7 @@ final class SimNodeLinks implements NodeLinks {
         if (link == null || link.isCut()) {
             return false;
         }
-        if (!node.hasActive(peer) && network.now() - link.since() > millis) {
+        if (!node.hasActive(peer) && network.now() - Math.max(link.since(), link.lastUsed(node)) > millis) {
             return false;
         }
         SimNode other = link.other(node);

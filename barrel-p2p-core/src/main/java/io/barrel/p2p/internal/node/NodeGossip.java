@@ -13,12 +13,16 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
+import io.barrel.p2p.internal.state.eviction.EvictionReplica;
+import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Connects broadcasts with the other protocols of a node: they use the edges of the overlay, and carry the updates of
@@ -29,6 +33,7 @@ final class NodeGossip {
     private final MachineContext context;
     private final NodeId self;
     private final HyParView membership;
+    private final Supplier<RosterReplica> roster;
     private final Plumtree gossip;
     private final OriginValidator origins;
     private final Consumer<Broadcast> internalBroadcasts;
@@ -36,29 +41,39 @@ final class NodeGossip {
     /**
      * Creates the gossip layer without broadcasts.
      *
-     * @param isDead whether this node shows a member as dead; a new neighbour is not sent that member's claims to be
-     *     alive
+     * @param roster the members; a new neighbour is not sent the claims of a dead one to be alive
      * @param internalBroadcasts gets broadcasts of other nodes on internal topics, as a step of their own
      */
     NodeGossip(
             MachineContext context,
             HyParView membership,
-            Predicate<NodeId> isDead,
+            Supplier<RosterReplica> roster,
             Consumer<Broadcast> internalBroadcasts) {
 
         this.context = context;
         this.self = context.settings.self().node();
         this.membership = membership;
+        this.roster = roster;
         this.internalBroadcasts = internalBroadcasts;
         this.gossip = new Plumtree(
                 self,
                 context.settings.gossip(),
                 context.ports.random(),
-                context.ports.links()::isCongested,
-                push -> push.topic().equals(NodeRoster.ROSTER) && isDead.test(push.origin()),
+                context.ports.links(),
+                this::opensChannels,
+                push -> push.topic().equals(NodeRoster.ROSTER)
+                        && roster.get().view().isDead(push.origin()),
                 context.effects.nested(this::frame, timer -> timer, this::apply));
         this.origins =
                 new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::onRefused);
+    }
+
+    /** Every cluster publishes the other internal topics. An overloaded node cannot afford further handshakes. */
+    private boolean opensChannels(String topic) {
+        return (!topic.startsWith(Gossip.RESERVED_PREFIX)
+                        || topic.equals(MapsReplica.NAME)
+                        || topic.equals(EvictionReplica.NAME))
+                && !roster.get().backoff().isBackingOff(context.now);
     }
 
     Plumtree tree() {
@@ -109,10 +124,21 @@ final class NodeGossip {
             deliver(deliver.id(), deliver.broadcast());
         } else if (output instanceof GossipOutput.Forward forward) {
             context.effects.forward(forward.pushes());
+        } else if (output instanceof GossipOutput.Connect connect) {
+            connect(connect.member());
         } else if (output instanceof GossipOutput.Evicted evicted) {
             context.effects.onBroadcastEvicted(evicted.peer());
         } else {
             throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void connect(NodeId node) {
+        if (!context.ports.links().isLinked(node)) {
+            roster.get()
+                    .view()
+                    .member(node)
+                    .ifPresent(member -> context.effects.connect(new Peer(node, member.address())));
         }
     }
 

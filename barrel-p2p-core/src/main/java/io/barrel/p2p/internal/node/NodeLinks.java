@@ -1,16 +1,11 @@
 package io.barrel.p2p.internal.node;
 
+import io.barrel.p2p.internal.protocol.plumtree.GossipLinks;
 import io.barrel.p2p.internal.protocol.swim.RosterLinks;
 import io.barrel.p2p.wire.NodeId;
 
 /** The queries that a node makes of its links. None blocks; on the loop. */
-public interface NodeLinks extends RosterLinks {
-
-    /** Whether there is a direct link to a node. */
-    boolean isDirect(NodeId node);
-
-    /** Whether so much data waits to be sent to a node that only small messages should follow. */
-    boolean isCongested(NodeId node);
+public interface NodeLinks extends RosterLinks, GossipLinks {
 
     /** How many lanes a link has. */
     int lanes();

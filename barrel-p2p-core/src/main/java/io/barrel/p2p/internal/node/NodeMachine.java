@@ -89,8 +89,7 @@ public final class NodeMachine {
         this.context = new MachineContext(settings, ports, effects);
         this.steps = context.steps;
         this.overlay = new NodeOverlay(context, () -> roster().view().countPresent(), this::onEvent);
-        this.gossip = new NodeGossip(
-                context, overlay.membership(), node -> roster().view().isDead(node), this::onInternalBroadcast);
+        this.gossip = new NodeGossip(context, overlay.membership(), this::roster, this::onInternalBroadcast);
         this.time = new NodeTime(settings, ports, effects);
         this.roster = new NodeRoster(context, time, this::isDegraded, gossip::publish, this::apply);
         this.leaveProtocol = new LeaveProtocol(gossip.tree(), roster.roster(), ports.random(), effects);
@@ -138,9 +137,9 @@ public final class NodeMachine {
         return states.state(name, type);
     }
 
-    /** Whether a link to a node is in use: messages are in flight with it, or went over it recently. */
+    /** Whether a link to a node is in use: messages are in flight, or it has recently carried traffic. */
     public boolean isInUse(NodeId peer, long when) {
-        return exchange.isInUse(peer, when);
+        return exchange.isInUse(peer, when) || gossip.tree().isInUse(peer, when);
     }
 
     /** Whether a node has not acknowledged the messages that were sent to it. */

@@ -55,9 +55,9 @@ final class ScheduleProblems {
         problems.check(() -> schedules.conflicts().map(ScheduleProblems::conflict));
         problems.check(UNATTENDED_GRACE_PERIOD, this::unattended);
         problems.check(this::delayed);
-        problems.scan(Duration.ZERO, reminders::size, this::failed);
-        problems.scan(Problem.GRACE_PERIOD, reminders::size, this::overdue);
-        problems.scan(TOPIC_GRACE_PERIOD, reminders::size, this::unattendedTopics);
+        problems.check(this::failed);
+        problems.check(Problem.GRACE_PERIOD, this::overdue);
+        problems.check(TOPIC_GRACE_PERIOD, this::unattendedTopics);
     }
 
     /** Whether the node is a synchronized member. If not, it knows neither who runs its jobs nor what has run. */

@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.plumtree.NeighbourLinks;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.RefusedUpdate;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -33,7 +34,8 @@ class OriginValidatorTests {
             SELF,
             GossipConfig.DEFAULT,
             new SplittableRandom(1),
-            node -> false,
+            new NeighbourLinks(node -> false),
+            topic -> false,
             push -> false,
             new RecordingEffects<>(gossiped::add));
     private final OriginValidator origins = new OriginValidator(SELF, gossip, KEPT, outputs::add);

@@ -9,7 +9,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,9 +21,6 @@ final class ProblemChecks {
     /** How long a poll waits for another one, so that a check that hangs does not block the endpoint too. */
     private static final long WAIT_SECONDS = 2;
 
-    /** A scan of 100,000 items is repeated after 50 s. */
-    private static final long ITEMS_PER_MILLI = 2;
-
     private final ProblemTable table;
     private final List<Check> checks = new CopyOnWriteArrayList<>();
     private final Lock polling = new ReentrantLock();
@@ -33,8 +29,8 @@ final class ProblemChecks {
         this.table = table;
     }
 
-    void add(Problems owner, Duration gracePeriod, LongSupplier items, Supplier<Stream<Problem>> find) {
-        checks.add(new Check(owner, gracePeriod.toMillis(), items, find));
+    void add(Problems owner, Duration gracePeriod, Supplier<Stream<Problem>> find) {
+        checks.add(new Check(owner, gracePeriod.toMillis(), find));
     }
 
     void removeAll(Problems owner) {
@@ -45,7 +41,7 @@ final class ProblemChecks {
         checks.forEach(check -> check.firstFound = Map.of());
     }
 
-    void poll(boolean all) {
+    void poll() {
         try {
             if (!polling.tryLock() && !polling.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 return;
@@ -58,7 +54,7 @@ final class ProblemChecks {
             boolean running = table.beginPoll();
             long now = table.now();
             Map<Problem.Key, Problem> found = new LinkedHashMap<>();
-            checks.forEach(check -> check.run(now, all, found));
+            checks.forEach(check -> check.run(now, found));
             table.onPolled(found, running);
         } finally {
             polling.unlock();
@@ -69,30 +65,24 @@ final class ProblemChecks {
 
         private final Problems owner;
         private final long graceMillis;
-        private final LongSupplier items;
+
         private final Supplier<Stream<Problem>> find;
 
         /** The problems found last. They are kept while the check throws, which is no evidence that they have ended. */
         private List<Problem> latest = List.of();
 
-        private long dueAt = Long.MIN_VALUE;
-        private boolean inGracePeriod;
         private volatile Map<Problem.Key, Long> firstFound = Map.of();
 
-        Check(Problems owner, long graceMillis, LongSupplier items, Supplier<Stream<Problem>> find) {
+        Check(Problems owner, long graceMillis, Supplier<Stream<Problem>> find) {
             this.owner = owner;
             this.graceMillis = graceMillis;
-            this.items = items;
+
             this.find = find;
         }
 
-        void run(long now, boolean evenIfNotDue, Map<Problem.Key, Problem> found) {
+        void run(long now, Map<Problem.Key, Problem> found) {
             try {
-                // A grace period is not ended on an old finding.
-                if (evenIfNotDue || now >= dueAt || inGracePeriod) {
-                    latest = find.get().toList();
-                    dueAt = now + items.getAsLong() / ITEMS_PER_MILLI;
-                }
+                latest = find.get().toList();
             } catch (RuntimeException | LinkageError e) {
                 Problem failed = ProblemCode.CHECK_FAILED.warning(
                         null,
@@ -101,14 +91,12 @@ final class ProblemChecks {
                 found.put(failed.key(), failed.causedBy(e));
             }
             Map<Problem.Key, Long> next = new HashMap<>();
-            inGracePeriod = false;
+
             for (Problem problem : latest) {
                 long since = firstFound.getOrDefault(problem.key(), now);
                 next.put(problem.key(), since);
                 if (now - since >= graceMillis) {
                     found.merge(problem.key(), problem, (first, other) -> other.isWorseThan(first) ? other : first);
-                } else {
-                    inGracePeriod = true;
                 }
             }
             firstFound = next;

@@ -109,12 +109,7 @@ public final class Problems {
 
     /** Adds a check whose problems begin only when it has found them for the grace period. */
     public void check(Duration gracePeriod, Supplier<Stream<Problem>> check) {
-        checks.add(this, gracePeriod, () -> 0, check);
-    }
-
-    /** Adds a check that reads so many items that {@link #poll} runs it less often the more there are. */
-    public void scan(Duration gracePeriod, LongSupplier items, Supplier<Stream<Problem>> check) {
-        checks.add(this, gracePeriod, items, check);
+        checks.add(this, gracePeriod, check);
     }
 
     /** Adds the check for those of these calls that have long held up others. */
@@ -122,16 +117,15 @@ public final class Problems {
         check(new BlockedCalls(calls, table));
     }
 
-    /** Runs the checks that are due. Not on the loop. */
+    /** Runs the checks. Not on the loop. */
     public void poll() {
-        checks.poll(false);
+        checks.poll();
         table.flushLog();
     }
 
     /** Runs all checks, and returns the problems that are not acknowledged. Not on the loop. */
     public List<Problem> current() {
-        checks.poll(true);
-        table.flushLog();
+        poll();
         return snapshot();
     }
 

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.client.map;
 
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.client.map.MapKeys.SerializedKey;
+import io.barrel.p2p.internal.client.map.ReadCache.Read;
 import io.barrel.p2p.internal.protocol.replica.PendingWrites;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.map.MapChange;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,8 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     private final MapKeys<K> keys;
     private final MapSerializer<V> values;
     private final MapOptions options;
+    /** Stands for this object in the cache, which must not keep it in the heap. */
+    private final Object reader = new Object();
 
     private record SerializedEntry(SerializedKey key, ByteString value) {}
 
@@ -66,15 +70,44 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Optional<V> get(K key) {
-        SerializedKey serialized = keys.of(key);
-        ByteString bytes = current(maps.view(name), serialized);
+        keys.serializer().checkNotNull(key);
+        MapsView view = maps.view(name);
+        // A thread reads its own writes, which no other thread may get from the cache.
+        ReadCache cache = maps.pending().hasAny(name) ? null : maps.cache(view);
+        Read cached = cache == null ? null : cache.get(reader, key);
+        long revision = view.revision();
+        if (cached != null && cached.revision == revision && revision % 2 == 0) {
+            return Optional.of(valueOf(cached));
+        }
+        SerializedKey serialized = cached == null ? keys.of(key) : cached.key;
+        ByteString bytes = current(view, serialized);
+        if (cached != null && cached.bytes.equals(bytes)) {
+            cached.revision = revision;
+            return Optional.of(valueOf(cached));
+        }
+        if (cache != null && cached != null) {
+            cache.remove(reader, key);
+        }
         if (bytes == null) {
             return Optional.empty();
         }
+        V value = decode(serialized, bytes);
+        if (cache != null) {
+            cache.put(reader, key, serialized, bytes, value, revision);
+        }
+        return Optional.of(value);
+    }
+
+    @SuppressWarnings("unchecked") // this object has decoded it
+    private V valueOf(Read cached) {
+        return cached.value == null ? decode(cached.key, cached.bytes) : (V) cached.value;
+    }
+
+    private V decode(SerializedKey key, ByteString bytes) {
         try {
-            return Optional.of(values.read(bytes));
+            return values.read(bytes);
         } catch (Exception e) {
-            maps.unreadable().add(name, bytes, "value", e);
+            maps.unreadable().add(name, view -> bytes.equals(stored(view, key)), "value", e);
             throw UnreadableEntries.failure(name, e);
         }
     }
@@ -147,19 +180,20 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     /** The key for its bytes; empty if it cannot be read. */
     Optional<K> readKey(ByteString key) {
-        return read(key, keys.serializer(), "key");
+        return read(key, keys.serializer(), "key", view -> view.get(name, key) != null);
     }
 
     /** The value for its bytes; empty if there are none, or they cannot be read. */
-    Optional<V> readValue(@Nullable ByteString value) {
-        return value == null ? Optional.empty() : read(value, values, "value");
+    Optional<V> readValue(SerializedKey key, @Nullable ByteString value) {
+        return value == null ? Optional.empty() : read(value, values, "value", view -> value.equals(stored(view, key)));
     }
 
-    private <T> Optional<T> read(ByteString bytes, MapSerializer<T> serializer, String what) {
+    private <T> Optional<T> read(
+            ByteString bytes, MapSerializer<T> serializer, String what, Predicate<MapsView> isPresent) {
         try {
             return Optional.of(serializer.read(bytes));
         } catch (Exception e) {
-            maps.unreadable().add(name, bytes, what, e);
+            maps.unreadable().add(name, isPresent, what, e);
             return Optional.empty();
         }
     }
@@ -314,7 +348,8 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     }
 
     private void add(Map<K, V> all, ByteString key, @Nullable ByteString bytes) {
-        readValue(bytes).ifPresent(value -> readKey(key).ifPresent(read -> all.put(read, value)));
+        readValue(new SerializedKey(key, null), bytes)
+                .ifPresent(value -> readKey(key).ifPresent(read -> all.put(read, value)));
     }
 
     @Override

@@ -250,7 +250,7 @@ final class MapListenerDispatcher<K, V> {
 
     private void call(ByteString bytes, K key, MapKeys.SerializedKey serialized, int stopsBefore) {
         ByteString stored = map.stored(serialized);
-        V value = map.readValue(stored).orElse(null);
+        V value = map.readValue(serialized, stored).orElse(null);
         // An unreadable value is skipped, because its key was not removed.
         boolean removed = stored == null && !map.isOfLaterRelease(serialized);
         if (stops != stopsBefore) {

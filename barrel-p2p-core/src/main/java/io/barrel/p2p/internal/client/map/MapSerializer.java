@@ -42,11 +42,15 @@ final class MapSerializer<T> {
         return format == MapFormat.TEXT || format == MapFormat.BYTES;
     }
 
-    /** Serializes an object. Throws {@link IllegalArgumentException} if that fails or exceeds the limits. */
-    ByteString write(@Nullable T object) {
+    void checkNotNull(@Nullable T object) {
         if (object == null) {
             throw new IllegalArgumentException(subject + " must not be null");
         }
+    }
+
+    /** Serializes an object. Throws {@link IllegalArgumentException} if that fails or exceeds the limits. */
+    ByteString write(T object) {
+        checkNotNull(object);
         ByteBuffer bytes;
         try {
             bytes = format.write(object);

@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,8 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     /** What the node knew of maps when it ran last. */
     private volatile @Nullable MapsView latest;
+
+    private volatile @Nullable ReadCache cache;
 
     /**
      * Creates a client without listeners.
@@ -110,6 +113,11 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         return running().map(MapsView::maps).orElse(List.of());
     }
 
+    /** The entries of a map, in any order and without a copy. Waits and throws as {@link ReplicatedMap#get} does. */
+    public Stream<RawEntry> entries(String map) {
+        return view(map).entries(map, RawEntry::new);
+    }
+
     /** The names of the first {@value #MAX_OPENED} maps that the application has opened. */
     public Set<String> openedNames() {
         return Collections.unmodifiableSet(openedNames);
@@ -141,6 +149,13 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     /** As {@link ReadGate#view}. */
     MapsView view(String map) {
         return reads.view(map);
+    }
+
+    /** The cache of a view's reads; null while the node is starting or stopping. */
+    @Nullable
+    ReadCache cache(MapsView view) {
+        ReadCache current = cache;
+        return current != null && current.isOf(view) ? current : null;
     }
 
     /** The writes of each thread that are in progress. */
@@ -236,6 +251,8 @@ public final class MapsClient implements ReplicatedMaps, Capability {
             MapsView now = view(node);
             MapsView before = latest;
             latest = now;
+            cache = new ReadCache(
+                    now, node.state(MapsReplica.NAME, MapsReplica.class).sync().memory());
             Map<MapListenerDispatcher<?, ?>, List<ByteString>> waiting = new LinkedHashMap<>();
             for (MapListenerDispatcher<?, ?> listening : listeners.all()) {
                 waiting.put(listening, before == null ? List.of() : listening.takePending());
@@ -263,6 +280,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     @Override
     public void onStopped() {
         reads.onStopped();
+        cache = null;
         retries.stop();
     }
 
@@ -278,6 +296,10 @@ public final class MapsClient implements ReplicatedMaps, Capability {
 
     @Override
     public void onNotice(StateNotice notice) {
+        ReadCache current = cache;
+        if (current != null) {
+            current.yieldToEntries();
+        }
         if (notice instanceof MapNotice mapNotice) {
             mapNotice.changed().forEach(listeners::notifyOf);
         }

@@ -3,11 +3,11 @@ package io.barrel.p2p.internal.client.map;
 import io.barrel.p2p.internal.base.problem.Problem;
 import io.barrel.p2p.internal.base.problem.ProblemCode;
 import io.barrel.p2p.internal.base.text.Redaction;
-import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.map.MapsView;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,12 +24,12 @@ final class UnreadableEntries {
     private static final String UPGRADE = "Upgrade this node.";
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.map.MapClient");
 
-    /** By map, the bytes that failed last; empty once they are gone. */
-    private final Map<String, Optional<ByteString>> latest = new ConcurrentHashMap<>();
+    /** By map, whether what failed last is still there; empty once it is gone. */
+    private final Map<String, Optional<Predicate<MapsView>>> latest = new ConcurrentHashMap<>();
 
     /** Logs the first failure of a map at once, because the entry or the process may be gone before the next poll. */
-    void add(String map, ByteString bytes, String what, Exception failure) {
-        if ((latest.size() < MAX_MAPS || latest.containsKey(map)) && latest.put(map, Optional.of(bytes)) == null) {
+    void add(String map, Predicate<MapsView> isPresent, String what, Exception failure) {
+        if ((latest.size() < MAX_MAPS || latest.containsKey(map)) && latest.put(map, Optional.of(isPresent)) == null) {
             log.atWarn()
                     .setCause(Redaction.of(failure))
                     .addKeyValue("map", map)
@@ -48,7 +48,7 @@ final class UnreadableEntries {
     }
 
     Stream<Problem> problems(MapsView view) {
-        latest.replaceAll((map, failed) -> failed.filter(bytes -> view.hasKeyOrValue(map, bytes)));
+        latest.replaceAll((map, failed) -> failed.filter(isPresent -> isPresent.test(view)));
         return latest.entrySet().stream()
                 .filter(map -> map.getValue().isPresent())
                 .map(map -> ProblemCode.DATA_UNREADABLE

@@ -57,6 +57,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -309,13 +310,11 @@ public final class RemindersClient implements Reminders, Capability {
                         .isPresent()) {
             notRunning.warnNotSynchronized("determine whether the topic " + topic + " lacks a reminder");
         }
-        return status(topic, name, state);
+        return Optional.ofNullable(status(topic, name, state, wall()));
     }
 
-    private Optional<ReminderStatus> status(String topic, String name, @Nullable JobState state) {
-        return state == null || state.equals(JobState.CANCELLED)
-                ? Optional.empty()
-                : Optional.of(new ReminderStatus(topic, name, state, wall()));
+    private static @Nullable ReminderStatus status(String topic, String name, @Nullable JobState state, long wall) {
+        return state == null || state.equals(JobState.CANCELLED) ? null : new ReminderStatus(topic, name, state, wall);
     }
 
     private long wall() {
@@ -324,21 +323,21 @@ public final class RemindersClient implements Reminders, Capability {
 
     @Override
     public List<ReminderStatus> list(String topic) {
+        return stream(topic).sorted(Comparator.comparing(ReminderStatus::name)).toList();
+    }
+
+    /** As {@link #list}, in any order and without a copy. */
+    public Stream<ReminderStatus> stream(String topic) {
+        long wall = wall();
         return view().map(view -> view.topic(topic)).orElse(Map.of()).values().stream()
-                .flatMap(entry -> status(topic, entry.name(), entry.state()).stream())
-                .sorted(Comparator.comparing(ReminderStatus::name))
-                .toList();
+                .map(entry -> status(topic, entry.name(), entry.state(), wall))
+                .filter(Objects::nonNull);
     }
 
     @Override
     public TopicStatus status(String topic) {
         ReminderView view = view().orElseGet(ReminderView::new);
-        return new TopicStatus(topic, nodes(topic), view.topic(topic).values(), view.runs(topic), wall());
-    }
-
-    /** How many entries {@link #status} reads for all topics. */
-    public long size() {
-        return view().map(ReminderView::size).orElse(0L);
+        return new TopicStatus(topic, nodes(topic), view.counts(topic, wall()), view.runs(topic));
     }
 
     @Override
@@ -410,11 +409,7 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     private long count(ReminderCondition condition) {
-        long wall = wall();
-        return view().map(view -> view.states()
-                        .filter(state -> ReminderCondition.of(state, wall) == condition)
-                        .count())
-                .orElse(0L);
+        return view().map(view -> view.count(condition, wall())).orElse(0L);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelMetadata;
@@ -34,12 +33,10 @@ final class SharedSocket extends AbstractChannel {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.SharedSocket");
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
-    /** To the peer a packet that cannot be written is like any lost packet. */
-    private static final ChannelFutureListener CHECKED = written -> LinkageGuard.check(written.cause());
-
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final AddressSockets sockets;
     private final ReadCompleteExecutor afterRead;
+    private final SegmentBatch segments;
     private Predicate<DatagramPacket> diverter = packet -> false;
     private boolean open = true;
     private volatile long bytesSent;
@@ -49,6 +46,7 @@ final class SharedSocket extends AbstractChannel {
     SharedSocket(AddressSockets sockets, Loop loop) {
         super(null);
         this.sockets = sockets;
+        this.segments = new SegmentBatch(SegmentBatch.isSupportedBy(sockets.primary()), loop::now);
         this.afterRead = new ReadCompleteExecutor(loop, pipeline()::fireChannelReadComplete);
         config.setWriteBufferWaterMark(new WriteBufferWaterMark(128 << 10, 256 << 10));
     }
@@ -113,19 +111,19 @@ final class SharedSocket extends AbstractChannel {
                 if (packet.content().isReadable() && !diverter.test(packet)) {
                     Channel next = sockets.socketFor(packet.recipient());
                     if (next != udp) {
-                        udp.flush();
+                        segments.flush(udp);
                         udp = next;
                     }
                     if (!udp.isWritable()) {
                         break;
                     }
                     bytes += packet.content().readableBytes();
-                    udp.write(packet.retain()).addListener(CHECKED);
+                    segments.write(udp, packet.retain());
                 }
                 in.remove();
             }
             addSent(bytes);
-            udp.flush();
+            segments.flush(udp);
         } while (udp.isWritable() && in.current() != null);
     }
 

@@ -35,6 +35,11 @@ public sealed interface GossipMessage {
             return new Push(id, topic, origin, hops, payload, context, mesh);
         }
 
+        /** A copy that its origin sends to all nodes with that digest. */
+        Push inMesh(long digest) {
+            return new Push(id, topic, origin, round, payload, context, digest);
+        }
+
         boolean isOfMesh() {
             return mesh != 0 && mesh != KEEP_TREE;
         }

@@ -10,6 +10,9 @@ public sealed interface GossipOutput {
     /** Deliver a broadcast to the subscribers of this node. Once for each broadcast. */
     record Deliver(MessageId id, Broadcast broadcast) implements GossipOutput {}
 
+    /** Dial a member, unless it is linked. */
+    record Connect(NodeId member) implements GossipOutput {}
+
     /** A neighbour has asked for a broadcast for which the cache had no room any more. */
     record Evicted(NodeId peer) implements GossipOutput {}
 

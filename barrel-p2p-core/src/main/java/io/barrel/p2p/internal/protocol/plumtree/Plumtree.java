@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +64,8 @@ public final class Plumtree {
     private final NodeId self;
     private final GossipConfig config;
     private final RandomGenerator random;
-    private final Predicate<NodeId> congested;
+    private final GossipLinks links;
+    private final Predicate<String> opensChannels;
     private final Predicate<Push> outdated;
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final PushPeers tree = new PushPeers();
@@ -73,7 +75,9 @@ public final class Plumtree {
     private final LazyPushQueue announcements;
     private final LazyPushQueue deferred;
     private final Map<NodeId, Long> memberSince = new HashMap<>();
+    private final MeshChannels channels;
     private final FullMesh mesh;
+    private final RecentRoutes routes = new RecentRoutes();
     private final TreeShaper shaper;
     private long bytesSinceDeferred;
     private boolean sweeping;
@@ -88,7 +92,8 @@ public final class Plumtree {
      * @param config the parameters
      * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use
      *     it first
-     * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
+     * @param links a congested peer is sent ids instead of broadcasts
+     * @param opensChannels whether the broadcasts of a topic go directly to members that are not neighbours
      * @param outdated whether a recent broadcast is no longer true, so that it is not announced over a new edge or link
      * @param effects through which it acts
      */
@@ -96,16 +101,20 @@ public final class Plumtree {
             NodeId self,
             GossipConfig config,
             RandomGenerator random,
-            Predicate<NodeId> congested,
+            GossipLinks links,
+            Predicate<String> opensChannels,
             Predicate<Push> outdated,
             Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.self = self;
         this.config = config;
         this.random = random;
-        this.congested = congested;
+        this.links = links;
+        this.opensChannels = opensChannels;
         this.outdated = outdated;
         this.effects = effects;
-        this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers());
+        this.channels = new MeshChannels(
+                memberSince.keySet(), tree.peers(), links, member -> effects.emit(new GossipOutput.Connect(member)));
+        this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers(), channels);
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
         this.missing = new MissingMessages(config.cacheBytes(), effects);
@@ -122,12 +131,12 @@ public final class Plumtree {
     public void onLeaving(long now) {
         leftAt = now;
         left = true;
-        leftMesh = mesh.digestToPublish() != 0;
+        leftMesh = mesh.isComplete();
         tree.makeAllEager();
         forward(cache.published(now - REANNOUNCE_MILLIS, now, false));
         deferred.drainTo((peer, announcement) -> {
             MessageCache.CachedPush cached = cache.get(announcement.id());
-            if (cached != null && !congested.test(peer)) {
+            if (cached != null && !links.isCongested(peer)) {
                 effects.send(peer, cached.push());
             }
         });
@@ -211,7 +220,10 @@ public final class Plumtree {
 
     /** This node publishes a broadcast. The payload belongs to the machine from now on. */
     public void publish(String topic, ByteBuffer payload, Map<String, String> context, long now) {
-        long digest = left ? 0 : mesh.digestToPublish();
+        long digest = left
+                ? 0
+                : mesh.digestToPublish(
+                        opensChannels.test(topic), payload.remaining(), routes.bytes(self, topic, now), now);
         if (digest == 0 && !tree.hasEager()) {
             // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
             // half a second later.
@@ -238,6 +250,9 @@ public final class Plumtree {
         if (seen.contains(push.id())) {
             shaper.onDuplicate(from, push, now);
             return;
+        }
+        if (push.isOfMesh() && !tree.contains(from)) {
+            channels.onReceived(now);
         }
         shaper.onFirstCopy(from, push, now);
         // Bounded, because neighbours would refuse a broadcast with a greater round, even if another node made it up.
@@ -268,7 +283,10 @@ public final class Plumtree {
                 push.id(), new Broadcast(push.topic(), push.origin(), push.payload(), push.context())));
         // This node would be gone before a congested neighbour asks for the news of its leave.
         boolean urgent = now == leftAt && from == null && push.topic().startsWith(Gossip.RESERVED_PREFIX);
-        boolean covered = mesh.isCoveredBy(push.mesh());
+        // If the origin has missed this node, it may have missed others, and without a ring the tree reaches them.
+        boolean covered =
+                mesh.isCoveredBy(push.mesh()) && (from == null || from.equals(push.origin()) || mesh.isComplete());
+        List<Push> overtaken = overtakenBy(push, covered, now);
         boolean pushed = false;
         for (NodeId peer : tree.peers()) {
             if (peer.equals(from) || missing.isAnnouncedBy(push.id(), peer)) {
@@ -278,12 +296,15 @@ public final class Plumtree {
             }
             if (covered && from != null) {
                 forwardInMesh(push, from, peer);
-            } else if ((covered || tree.isEager(peer)) && (urgent || !congested.test(peer))) {
-                effects.send(peer, push);
+            } else if ((covered || tree.isEager(peer)) && (urgent || !links.isCongested(peer))) {
+                send(peer, overtaken, push);
                 pushed = true;
             } else {
                 announcements.add(peer, new Announcement(push.id(), push.round()));
             }
+        }
+        if (covered && from == null && !mesh.isComplete()) {
+            channels.peers().forEach(peer -> send(peer, overtaken, push));
         }
         if (pushed && from == null) {
             cache.onPushed(push.id());
@@ -297,16 +318,43 @@ public final class Plumtree {
         sweepLater();
     }
 
+    /** The broadcasts that must be sent before this one, because they took the other route. They prune no edge. */
+    private List<Push> overtakenBy(Push push, boolean direct, long now) {
+        boolean mayChangeRoute = push.origin().equals(self) ? mesh.needsChannels() : direct;
+        if (!mayChangeRoute && !routes.knowsSourceOf(push)) {
+            return List.of();
+        }
+        List<Push> overtaken = new ArrayList<>();
+        List<MessageId> ids = routes.add(push, direct, now);
+        // The tree begins with links over which the origin has sent its direct broadcasts too.
+        for (MessageId id : push.origin().equals(self) && !direct ? List.<MessageId>of() : ids) {
+            MessageCache.CachedPush cached = cache.get(id);
+            if (cached != null) {
+                overtaken.add(
+                        direct
+                                ? cached.push().inMesh(push.mesh())
+                                : cached.push().keepingTree());
+            }
+        }
+        return overtaken;
+    }
+
+    private void send(NodeId peer, List<Push> overtaken, Push push) {
+        overtaken.forEach(earlier -> effects.send(peer, earlier));
+        effects.send(peer, push);
+    }
+
     /** Makes sure that a peer gets a broadcast which its origin has sent to all. */
     private void forwardInMesh(Push push, NodeId from, NodeId peer) {
         boolean ring = !left
+                && mesh.isComplete()
                 && tree.peers().size() >= MIN_RING_PEERS
                 && config.cacheAge().toMillis() >= 2 * MESH_DEFER_MILLIS;
         boolean direct = from.equals(push.origin());
         boolean successor = mesh.isSuccessor(peer, push.origin());
         if (ring && direct && !successor) {
             deferred.add(peer, new Announcement(push.id(), push.round()));
-        } else if (ring && !direct && successor && !congested.test(peer)) {
+        } else if (ring && !direct && successor && !links.isCongested(peer)) {
             // The origin has missed this node. If it has missed the next ones too, each would wait for a graft in turn.
             effects.send(peer, push);
         } else {
@@ -334,7 +382,7 @@ public final class Plumtree {
     private void pushQueued(NodeId peer) {
         for (MessageId id : announcements.queuedFor(peer)) {
             MessageCache.CachedPush cached = cache.get(id);
-            if (cached != null && !cached.push().isOfMesh() && !congested.test(peer)) {
+            if (cached != null && !cached.push().isOfMesh() && !links.isCongested(peer)) {
                 announcements.drop(peer, id);
                 effects.send(peer, cached.push().keepingTree());
             }
@@ -345,7 +393,7 @@ public final class Plumtree {
         tree.makeEager(from);
         for (MessageId id : new LinkedHashSet<>(ids)) {
             MessageCache.CachedPush cached = cache.get(id);
-            if (cached != null && congested.test(from)) {
+            if (cached != null && links.isCongested(from)) {
                 announcements.add(from, new Announcement(id, cached.push().round()));
             } else if (cached != null && cached.tryResend(from)) {
                 effects.send(from, cached.push());
@@ -368,6 +416,7 @@ public final class Plumtree {
             sweeping = false;
             cache.expire(now);
             seen.expire(now);
+            routes.expire(now);
             sweepLater();
         } else {
             throw new UnhandledCaseException(timer);
@@ -426,6 +475,11 @@ public final class Plumtree {
     /** The current tree and cache. */
     public GossipStatus status() {
         return new GossipStatus(tree.eager(), tree.lazy(), cache.size(), cache.bytes(), missing.size());
+    }
+
+    /** Whether the link to a node that is not a neighbour has recently carried broadcasts. */
+    public boolean isInUse(NodeId peer, long now) {
+        return channels.isInUse(peer, now);
     }
 
     /** Whether a broadcast was announced, and has not arrived yet. */

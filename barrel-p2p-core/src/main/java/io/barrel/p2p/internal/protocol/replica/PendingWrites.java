@@ -111,6 +111,11 @@ public final class PendingWrites<K, V> {
         return writes == null ? null : writes.get(key);
     }
 
+    /** Whether the calling thread has a write in progress. */
+    public boolean hasAny(String name) {
+        return ofCurrentThread(name) != null;
+    }
+
     /** The writes of the calling thread; null if none is in progress. */
     public @Nullable Snapshot<K, V> snapshot(String name) {
         Writes<K, V> writes = ofCurrentThread(name);

@@ -214,7 +214,7 @@ final class NodeDriver implements NodeEffects, LinkTable.Owner {
                 links,
                 loop,
                 context.config.link().idleTimeout(),
-                watched::contains,
+                peer -> watched.contains(peer) || machine.gossip().isInUse(peer, loop.now()),
                 (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
         this.messages = new ApplicationMessages(
                 new MessagingDependencies(

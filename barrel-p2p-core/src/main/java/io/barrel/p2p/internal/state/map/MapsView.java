@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ public final class MapsView {
     private static final int MAX_INDEXES = 4;
 
     private final Map<String, Content> maps = new ConcurrentHashMap<>();
+
+    private final AtomicLong revision = new AtomicLong();
 
     /** A value, and the entry whose bytes it shares. */
     private record VisibleValue(ReplicaEntry entry, ByteString value) {}
@@ -47,6 +51,11 @@ public final class MapsView {
         boolean isEmpty() {
             return visible.isEmpty() && hidden.isEmpty();
         }
+    }
+
+    /** A number that grows with each change of any map. It is odd while a change is made, as in a seqlock. */
+    public long revision() {
+        return revision.get();
     }
 
     /** The value of a key; null if it has none. */
@@ -135,14 +144,14 @@ public final class MapsView {
         return size;
     }
 
-    /** Whether a map has these bytes as a key or as a value. Takes linear time. */
-    public boolean hasKeyOrValue(String map, ByteString bytes) {
+    /** What a function makes of the key and the value of each entry. Changes with the map. */
+    public <T> Stream<T> entries(String map, BiFunction<ByteString, ByteString, T> entry) {
         Content content = maps.get(map);
-        return content != null
-                && (content.visible.containsKey(bytes)
-                        || content.visible.values().stream()
-                                .map(VisibleValue::value)
-                                .anyMatch(bytes::equals));
+        return content == null
+                ? Stream.empty()
+                : content.visible.entrySet().stream()
+                        .map(visible ->
+                                entry.apply(visible.getKey(), visible.getValue().value()));
     }
 
     /** Whether a map has a value that is older than a version. */
@@ -166,6 +175,7 @@ public final class MapsView {
 
     /** Makes the value of a key visible; returns whether it has changed. */
     synchronized boolean put(MapKey key, ReplicaEntry entry, ByteString value) {
+        revision.incrementAndGet();
         Content content = maps.computeIfAbsent(key.map(), name -> new Content());
         content.hidden.remove(key.key());
         // The map keeps the first key that it is given, which must not share the bytes of a value that is replaced
@@ -175,6 +185,7 @@ public final class MapsView {
         if (before == null) {
             content.keyChanged(ownedKey, true);
         }
+        revision.incrementAndGet();
         return before == null || !before.value().equals(value);
     }
 
@@ -188,6 +199,7 @@ public final class MapsView {
         if (content == null) {
             return false;
         }
+        revision.incrementAndGet();
         if (unknown) {
             content.hidden.add(copy(key.key()));
         } else {
@@ -200,6 +212,7 @@ public final class MapsView {
         if (content.isEmpty()) {
             maps.remove(key.map());
         }
+        revision.incrementAndGet();
         return changed;
     }
 
@@ -216,8 +229,10 @@ public final class MapsView {
                 after.put(key, visible);
             }
         });
+        revision.incrementAndGet();
         content.visible = after;
         content.indexes = List.of();
+        revision.incrementAndGet();
         return after.isEmpty()
                 ? before.keySet()
                 : before.keySet().stream()

@@ -154,8 +154,7 @@ public final class ReminderScheduler {
     private ReminderTopic newTopic(String name) {
         ScheduleEntryTable entries = new ScheduleEntryTable(
                 name, ports, maxSkewMillis, isSynchronized, ReminderTopic::retentionMillis, writes);
-        view.put(name, entries.all());
-        return new ReminderTopic(
+        ReminderTopic topic = new ReminderTopic(
                 name,
                 ports,
                 maxSkewMillis,
@@ -165,6 +164,8 @@ public final class ReminderScheduler {
                 new ReminderBacklog(startedAt, startedWall),
                 inUse,
                 outputs);
+        view.put(name, entries.all(), topic.counts());
+        return topic;
     }
 
     /** Applies the latest entry of a reminder. */
@@ -391,7 +392,7 @@ public final class ReminderScheduler {
         if (now >= unattendedDetector.nextCheckAt()) {
             Set<String> awaited = new HashSet<>();
             topics.forEach((name, topic) -> {
-                if (topic.hasUnfinished()) {
+                if (topic.counts().hasUnfinished()) {
                     awaited.add(name);
                 }
             });

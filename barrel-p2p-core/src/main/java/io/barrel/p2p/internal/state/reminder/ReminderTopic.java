@@ -30,7 +30,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -104,14 +103,10 @@ public final class ReminderTopic {
     private RetryBackoff backoff = RetryBackoff.DEFAULT;
     private long now;
 
-    /** How many reminders are pending or running. */
-    private int unfinished;
-
     /** How many reminders are pending, running or failed. */
     private int pending;
 
-    /** The reminders whose handlers are running on any node. */
-    private final Set<String> running = new HashSet<>();
+    private final ReminderCounts counts = new ReminderCounts();
 
     /** A reminder that is due or runs. */
     private static final class DueReminder extends LocalTask {
@@ -307,24 +302,15 @@ public final class ReminderTopic {
 
     /** The state of a reminder was replaced. It is null before the first one, and after the last one. */
     void onStateReplaced(String reminder, @Nullable JobState before, @Nullable JobState after) {
-        unfinished += count(after) - count(before);
+        counts.onStateReplaced(reminder, before, after);
         pending += ReminderScheduler.pendingCount(after) - ReminderScheduler.pendingCount(before);
         updateInUse();
-        if (after != null && after.isRunning()) {
-            running.add(reminder);
-        } else {
-            running.remove(reminder);
-        }
+
         changed.add(reminder);
     }
 
-    private static int count(@Nullable JobState state) {
-        return state == null || state.isFinished() ? 0 : 1;
-    }
-
-    /** Whether any reminder is pending or running. */
-    boolean hasUnfinished() {
-        return unfinished > 0;
+    ReminderCounts counts() {
+        return counts;
     }
 
     /** Reviews the waiting reminders for which there is a thread now. Returns whether there were any. */
@@ -338,7 +324,7 @@ public final class ReminderTopic {
     /** A member joined or left. It may have run a reminder whose seat this node holds. */
     void onMemberChanged() {
         backlog.onMemberChanged(now);
-        changed.addAll(running);
+        changed.addAll(counts.running());
     }
 
     /** The wall clock was set. */

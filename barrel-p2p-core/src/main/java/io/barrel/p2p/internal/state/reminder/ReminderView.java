@@ -1,16 +1,15 @@
 package io.barrel.p2p.internal.state.reminder;
 
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.ReminderCondition;
 import io.barrel.p2p.internal.state.task.RunHistory;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.schedule.JobRun;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The reminders as seen by other threads. The loop writes its concurrent maps and its volatile flag. */
@@ -18,6 +17,7 @@ public final class ReminderView {
 
     private final Map<String, Map<String, ScheduleEntry>> topics = new ConcurrentHashMap<>();
 
+    private final Map<String, ReminderCounts> counts = new ConcurrentHashMap<>();
     /** The last runs of the handlers of each topic. */
     private final Map<String, List<JobRun>> runs = new ConcurrentHashMap<>();
 
@@ -37,9 +37,17 @@ public final class ReminderView {
         return new TreeSet<>(topics.keySet());
     }
 
-    /** How many entries all topics have. */
-    public long size() {
-        return topics.values().stream().mapToLong(Map::size).sum();
+    /** How many reminders of a topic are in each condition at a time of the wall clock. */
+    public ReminderCounts.Snapshot counts(String topic, long wallMillis) {
+        ReminderCounts ofTopic = counts.get(topic);
+        return ofTopic == null ? ReminderCounts.Snapshot.EMPTY : ofTopic.at(wallMillis);
+    }
+
+    /** How many reminders of all topics are in a condition at a time of the wall clock. */
+    public long count(ReminderCondition condition, long wallMillis) {
+        return counts.values().stream()
+                .mapToLong(topic -> topic.at(wallMillis).count(condition))
+                .sum();
     }
 
     /** The entries of a topic by name. */
@@ -68,20 +76,14 @@ public final class ReminderView {
         return entry == null ? null : entry.state();
     }
 
-    /** The states of all reminders. */
-    public Stream<JobState> states() {
-        return topics.values().stream()
-                .flatMap(entries -> entries.values().stream())
-                .map(ScheduleEntry::state)
-                .filter(Objects::nonNull);
-    }
-
-    void put(String topic, Map<String, ScheduleEntry> entries) {
+    void put(String topic, Map<String, ScheduleEntry> entries, ReminderCounts ofTopic) {
         topics.put(topic, entries);
+        counts.put(topic, ofTopic);
     }
 
     void remove(String topic) {
         topics.remove(topic);
+        counts.remove(topic);
         runs.remove(topic);
     }
 }

@@ -9,7 +9,8 @@ public enum ReminderCondition {
     OVERDUE,
     FAILED;
 
-    private static final long OVERDUE_MILLIS = 60_000;
+    /** How long after its due time a reminder is overdue. */
+    public static final long OVERDUE_MILLIS = 60_000;
 
     /** The condition of a reminder; null if it has come for the last time or was cancelled. */
     public static @Nullable ReminderCondition of(JobState state, long wallMillis) {

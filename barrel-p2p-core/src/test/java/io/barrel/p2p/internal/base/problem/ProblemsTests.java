@@ -244,18 +244,4 @@ class ProblemsTests {
         pollAfter(3);
         assertThat(lines()).containsExactly(BEGUN);
     }
-
-    @Test
-    void largeScanIsPolledSeldomButRunsForEachRequest() {
-        problems.scan(Duration.ZERO, () -> 100_000, found::stream);
-        pollAfter(0);
-        found.add(WARNING);
-        pollAfter(49);
-        assertThat(lines()).isEmpty();
-        pollAfter(1);
-        assertThat(lines()).containsExactly(BEGUN);
-
-        found.clear();
-        assertThat(problems.current()).isEmpty();
-    }
 }

@@ -33,6 +33,14 @@ class FullMeshTests {
         return machine;
     }
 
+    private static FullMesh withoutChannels(Set<NodeId> members, Set<NodeId> neighbours) {
+        return new FullMesh(
+                node("self"),
+                members,
+                neighbours,
+                new MeshChannels(members, neighbours, new NeighbourLinks(peer -> false), peer -> {}));
+    }
+
     /** The same three nodes have the same digest, whichever publishes. */
     private static Push fromOriginToSelfAndB() {
         return fromOriginAmong("origin", "b");
@@ -57,7 +65,10 @@ class FullMeshTests {
         machine.handle(tree -> tree.onMemberUp(node("c"), machine.now));
         assertThat(machine.publish("y").receivers(Push.class)).containsExactly("a");
         machine.handle(tree -> tree.onMemberDown(node("c")));
-        assertThat(machine.publish("z").receivers(Push.class)).containsExactly("a", "b");
+        assertThat(machine.publish("z").sent("b", Push.class))
+                .as("z must not overtake y")
+                .extracting(push -> PlumtreeFixture.text(push.payload()))
+                .containsExactly("y", "z");
     }
 
     @Test
@@ -189,7 +200,7 @@ class FullMeshTests {
             }
         };
 
-        assertThat(new FullMesh(node("self"), members, Set.of()).isCoveredBy(Push.KEEP_TREE))
+        assertThat(withoutChannels(members, Set.of()).isCoveredBy(Push.KEEP_TREE))
                 .isFalse();
     }
 
@@ -197,7 +208,7 @@ class FullMeshTests {
     void digestIsTheSumOfTheHashesOfAllKnownNames(Inputs inputs) {
         Set<NodeId> members = new HashSet<>();
         Set<NodeId> neighbours = new HashSet<>();
-        FullMesh mesh = new FullMesh(node("self"), members, neighbours);
+        FullMesh mesh = withoutChannels(members, neighbours);
         for (int step = 0; step < 50; step++) {
             Set<NodeId> changed = inputs.nextBoolean() ? members : neighbours;
             NodeId node = node("n" + inputs.intBetween(0, 3));
@@ -214,7 +225,8 @@ class FullMeshTests {
             long received = inputs.oneOf(List.of(0L, Push.KEEP_TREE, digest, inputs.nextLong()));
 
             assertThat(mesh.isCoveredBy(received)).isEqualTo(received == digest);
-            assertThat(mesh.digestToPublish()).isEqualTo(members.size() > 1 && members.equals(neighbours) ? digest : 0);
+            assertThat(mesh.digestToPublish(true, 1, 0, 0))
+                    .isEqualTo(members.size() > 1 && members.equals(neighbours) ? digest : 0);
         }
     }
 }

@@ -36,7 +36,8 @@ public final class PlumtreeFixture {
                 SELF,
                 config,
                 new SplittableRandom(7),
-                congested::contains,
+                new NeighbourLinks(congested::contains),
+                topic -> false,
                 push -> false,
                 new RecordingEffects<>(this::on));
     }

@@ -66,7 +66,8 @@ final class PlumtreeNet {
                     id,
                     GossipConfig.DEFAULT,
                     random.split(),
-                    peer -> random.nextDouble() < congestion,
+                    new NeighbourLinks(peer -> random.nextDouble() < congestion),
+                    topic -> false,
                     push -> false,
                     new RecordingEffects<>(this::on));
         }

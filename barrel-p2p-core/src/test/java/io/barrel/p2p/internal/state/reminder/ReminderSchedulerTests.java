@@ -24,7 +24,9 @@ import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.ReminderCondition;
 import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.HandlerOptions;
@@ -37,9 +39,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +123,62 @@ class ReminderSchedulerTests {
                 run.occurrence().scheduledFor(),
                 run.occurrence().attempt(),
                 result));
+    }
+
+    @Test
+    void countsAgreeWithTheEntriesWhileTheyChangeAndTheClockIsSet() {
+        Random random = new Random(7);
+        have("t");
+        List<TaskNotice.Run> begun = new ArrayList<>();
+        Set<ReminderCondition> seen = EnumSet.noneOf(ReminderCondition.class);
+        for (int step = 0; step < 3_000; step++) {
+            String name = "r" + random.nextInt(40);
+            outputs.clear();
+            switch (random.nextInt(8)) {
+                case 0 -> submit(new ReminderCommand.Cancel("t", name));
+                case 1, 2 -> advance(Duration.ofSeconds(random.nextInt(20)));
+                case 3, 4 ->
+                    submit(new ReminderCommand.Set(
+                            "t",
+                            name,
+                            Reminder.in(Duration.ofSeconds(random.nextInt(30)))
+                                    .attempts(1)
+                                    .state(wall())));
+                default -> {
+                    if (!begun.isEmpty()) {
+                        end(begun.remove(0), random.nextBoolean() ? RunResult.DONE : RunResult.failed("no"));
+                    }
+                }
+            }
+            begun.addAll(notices(TaskNotice.Run.class));
+            long time = wall() + random.nextInt(200_000) - 100_000;
+            List<JobState> states = replica.reminders().topic("t").values().stream()
+                    .map(ScheduleEntry::state)
+                    .toList();
+
+            ReminderCounts.Snapshot counts = replica.reminders().counts("t", time);
+
+            for (ReminderCondition condition : ReminderCondition.values()) {
+                assertThat(counts.count(condition))
+                        .isEqualTo(states.stream()
+                                .filter(state -> ReminderCondition.of(state, time) == condition)
+                                .count());
+                if (counts.count(condition) > 0) {
+                    seen.add(condition);
+                }
+            }
+            assertThat(counts.next())
+                    .isEqualTo(states.stream()
+                            .mapToLong(JobState::next)
+                            .filter(next -> next != 0)
+                            .min()
+                            .orElse(0));
+            assertThat(counts.overrunning())
+                    .isEqualTo(states.stream()
+                            .filter(state -> state.isOverrunning(time))
+                            .count());
+        }
+        assertThat(seen).containsOnly(ReminderCondition.values());
     }
 
     @Test
@@ -324,7 +384,10 @@ class ReminderSchedulerTests {
         finish();
         advance(Duration.ofSeconds(1));
         finish();
-        assertThat(replica.reminders().states().filter(state -> state.runner() != null))
+        assertThat(replica.reminders().topics().stream()
+                        .flatMap(topic -> replica.reminders().topic(topic).values().stream())
+                        .map(ScheduleEntry::state)
+                        .filter(state -> state != null && state.runner() != null))
                 .as("as many as there are threads")
                 .hasSize(2);
         assertThat(maxReads).as("when all are due").isLessThan(5 * portion);

@@ -11,7 +11,6 @@ import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -54,12 +53,14 @@ final class KeyedContributor implements EndpointContributor {
 
     private KeyLocksDescriptor requests(OperationCall call) {
         List<KeyedLocks.Status> all = NodeCalls.await(node.locksClient().status());
-        Stream<KeyedLocks.Status> oldestFirst = all.stream()
-                .filter(any -> call.seesData())
-                .sorted(Comparator.comparingLong(KeyedLocks.Status::ageMillis).reversed());
+        Paging paging = Paging.of(call);
         return new KeyLocksDescriptor(
-                Paging.of(call)
-                        .search(oldestFirst, KeyedLocks.Status::key, Request::of)
+                paging.select(
+                                all.stream().filter(status -> call.seesData() && paging.matches(status.key())),
+                                Comparator.comparingLong(KeyedLocks.Status::ageMillis)
+                                        .reversed()
+                                        .thenComparing(KeyedLocks.Status::key),
+                                Request::of)
                         .rows(),
                 all.size(),
                 (int) all.stream().filter(status -> status.token() != 0).count(),

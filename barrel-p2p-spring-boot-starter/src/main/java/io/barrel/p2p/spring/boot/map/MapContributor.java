@@ -7,6 +7,7 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.client.map.MapsClient;
+import io.barrel.p2p.internal.client.map.RawEntry;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapOptions;
 import io.barrel.p2p.map.MapStatus;
@@ -27,25 +28,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /** Shows the contents of the maps, and lets an operator change them. */
 @RegisterReflectionForBinding({MapsDescriptor.class, MapsDescriptor.Content.class, MapsDescriptor.Change.class})
 final class MapContributor implements EndpointContributor {
-
-    /** Values as views of the node's bytes, so that only those on the page are copied. */
-    private static final MapFormat<ByteBuffer> UNREAD = new MapFormat<>() {
-        @Override
-        public ByteBuffer write(ByteBuffer bytes) {
-            return bytes;
-        }
-
-        @Override
-        public ByteBuffer read(ByteBuffer bytes) {
-            return bytes;
-        }
-    };
 
     private final BarrelP2p node;
     private final ReplicatedMaps maps;
@@ -85,10 +74,11 @@ final class MapContributor implements EndpointContributor {
     }
 
     /** Keys as bytes: the node would index those of another format. */
-    private <V> ReplicatedMap<byte[], V> open(String name, MapFormat<V> values, MapOptions options) {
+    private ReplicatedMap<byte[], byte[]> open(String name) {
+        MapOptions options = typed.get().options(name);
         return maps instanceof MapsClient client
-                ? client.unlisted(name, MapFormat.BYTES, values, options)
-                : maps.map(name, MapFormat.BYTES, values, options);
+                ? client.unlisted(name, MapFormat.BYTES, MapFormat.BYTES, options)
+                : maps.map(name, MapFormat.BYTES, MapFormat.BYTES, options);
     }
 
     private MapsDescriptor.Content content(OperationCall call) {
@@ -105,9 +95,9 @@ final class MapContributor implements EndpointContributor {
             return MapsDescriptor.Content.counts(status);
         }
         requireSynchronized(node);
-        Map<byte[], ByteBuffer> entries = open(name, UNREAD, MapOptions.DEFAULT).snapshot();
+        Stream<RawEntry> entries = ((MapsClient) node.maps()).entries(name);
         return MapsDescriptor.Content.of(
-                name, entries, call.optionalKey("key"), Paging.of(call), properties.showValues());
+                status, entries, call.optionalKey("key"), Paging.of(call), properties.showValues());
     }
 
     private MapsDescriptor.Change change(OperationCall call) {
@@ -147,8 +137,7 @@ final class MapContributor implements EndpointContributor {
 
     private CompletionStage<Void> write(String name, String key, @Nullable ByteBuffer value, boolean keepExpiry) {
         try {
-            ReplicatedMap<byte[], byte[]> map =
-                    open(name, MapFormat.BYTES, typed.get().options(name));
+            ReplicatedMap<byte[], byte[]> map = open(name);
             byte[] bytes = RawPayload.bytes(typed.get().key(name, key));
             if (value == null) {
                 return map.remove(bytes);

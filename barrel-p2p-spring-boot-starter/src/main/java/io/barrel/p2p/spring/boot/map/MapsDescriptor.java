@@ -2,13 +2,15 @@ package io.barrel.p2p.spring.boot.map;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barrel.p2p.internal.client.map.RawEntry;
 import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
 import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
@@ -60,17 +62,16 @@ record MapsDescriptor(List<Summary> maps, int total, int matching) implements Op
 
         /** Describes the entries whose key matches, and is {@code key} unless that is null. */
         static Content of(
-                String map, Map<byte[], ByteBuffer> entries, @Nullable String key, Paging paging, boolean showValues) {
-            Page<Entry> page = paging.page(
-                    entries.entrySet().stream()
-                            .map(entry -> Map.entry(new String(entry.getKey(), UTF_8), entry.getValue()))
-                            .filter(entry ->
-                                    (key == null || key.equals(entry.getKey())) && paging.matches(entry.getKey()))
-                            .sorted(Map.Entry.comparingByKey()),
+                MapStatus map, Stream<RawEntry> entries, @Nullable String key, Paging paging, boolean showValues) {
+            Page<Entry> page = paging.select(
+                    entries.filter(entry -> (key == null || key.equals(entry.key())) && paging.matches(entry.key())),
+                    Comparator.comparing(RawEntry::key),
                     entry -> showValues
-                            ? Entry.of(entry.getKey(), entry.getValue())
-                            : new Entry(entry.getKey(), SanitizableData.SANITIZED_VALUE, null));
-            return new Content(map, page.rows(), entries.size(), page.matching(), true, showValues);
+                            ? Entry.of(entry.key(), entry.value())
+                            : new Entry(entry.key(), SanitizableData.SANITIZED_VALUE, null));
+            // The map may have grown since it was counted.
+            int total = Math.max(map.entries(), page.matching());
+            return new Content(map.name(), page.rows(), total, page.matching(), true, showValues);
         }
     }
 

@@ -7,6 +7,7 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
@@ -64,8 +65,12 @@ final class ReminderContributor implements EndpointContributor {
         String name = call.optionalKey("reminder");
         Predicate<ReminderStatus> filter = inState(call.optional("state"))
                 .and(reminder -> name == null || reminder.name().equals(name));
-        RemindersDescriptor.Content content = RemindersDescriptor.Content.of(topic, reminders, filter, Paging.of(call));
+        RemindersDescriptor.Content content = RemindersDescriptor.Content.of(topic, client(), filter, Paging.of(call));
         return call.seesData() ? content : content.counts();
+    }
+
+    private RemindersClient client() {
+        return (RemindersClient) node.reminders();
     }
 
     private void requireTopic(String topic) {
@@ -113,7 +118,7 @@ final class ReminderContributor implements EndpointContributor {
             requireSynchronized(node);
             requireTopic(topic);
             Paging paging = Paging.of(call);
-            List<String> names = reminders.list(topic).stream()
+            List<String> names = client().stream(topic)
                     .filter(ReminderStatus::isFailed)
                     .map(ReminderStatus::name)
                     .filter(paging::matches)

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.TopicStatus;
@@ -92,22 +93,24 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
 
         private static final Comparator<ReminderStatus> URGENT_FIRST = Comparator.comparing(
                         ReminderStatus::isFailed, Comparator.reverseOrder())
-                .thenComparing(reminder -> reminder.next().orElse(Instant.MAX));
+                .thenComparing(reminder -> reminder.next().orElse(Instant.MAX))
+                .thenComparing(ReminderStatus::name);
 
-        static Content of(String topic, Reminders reminders, Predicate<ReminderStatus> filter, Paging paging) {
-            List<ReminderStatus> all = reminders.list(topic);
+        static Content of(String topic, RemindersClient reminders, Predicate<ReminderStatus> filter, Paging paging) {
             TopicStatus status = reminders.status(topic);
-            Page<Entry> page = paging.page(
-                    all.stream()
-                            .filter(filter)
-                            .filter(reminder -> paging.matches(reminder.name()))
-                            .sorted(URGENT_FIRST),
+            int[] total = {0};
+            Page<Entry> page = paging.select(
+                    reminders.stream(topic).filter(reminder -> {
+                        total[0]++;
+                        return filter.test(reminder) && paging.matches(reminder.name());
+                    }),
+                    URGENT_FIRST,
                     Entry::of);
             return new Content(
                     topic,
                     names(status.nodes()),
                     page.rows(),
-                    all.size(),
+                    total[0],
                     page.matching(),
                     status.lastRuns().stream()
                             .map(SchedulesDescriptor.Run::ofReminder)

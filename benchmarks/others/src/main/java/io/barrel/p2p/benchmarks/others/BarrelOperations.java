@@ -49,13 +49,13 @@ final class BarrelOperations implements Operations {
 
     static SpringApplicationBuilder node(SpringApplicationBuilder builder, Place place) {
         return builder.properties(
-                        "spring.application.name=paced",
-                        "barrel.p2p.bind-address=" + place.host(),
-                        "barrel.p2p.advertise-address=" + place.host(),
-                        "barrel.p2p.listen-port=" + place.port(),
-                        "barrel.p2p.contact-nodes=" + String.join(",", place.addresses()),
-                        "barrel.p2p.cookie=" + place.directory().getFileName(),
-                        "barrel.p2p.data-dir=" + place.directory().resolve("data-" + place.port()));
+                "spring.application.name=paced",
+                "barrel.p2p.bind-address=" + place.host(),
+                "barrel.p2p.advertise-address=" + place.host(),
+                "barrel.p2p.listen-port=" + place.port(),
+                "barrel.p2p.contact-nodes=" + String.join(",", place.addresses()),
+                "barrel.p2p.cookie=" + place.directory().getFileName(),
+                "barrel.p2p.data-dir=" + place.directory().resolve("data-" + place.port()));
     }
 
     @Override

@@ -17,7 +17,8 @@ record Deployment(List<Child> applications, List<Child> processes) {
     static final int SERVER = 3;
 
     /** Starts the applications concurrently, and waits until they are ready. */
-    static Deployment start(Variant<Middleware> variant, Children children, Class<?> program) throws IOException { Middleware middleware = variant.system();
+    static Deployment start(Variant<Middleware> variant, Children children, Class<?> program) throws IOException {
+        Middleware middleware = variant.system();
         int port = Network.address(SERVER).getPort();
         List<Child> servers = switch (middleware) {
             case REDIS -> List.of(redis("--port " + port, children));
@@ -33,8 +34,7 @@ record Deployment(List<Child> applications, List<Child> processes) {
             List<String> arguments = new ArrayList<>(
                     List.of(middleware.name(), children.directory().toString()));
             arguments.addAll(Place.arguments(addresses.get(host), addresses));
-            applications.add(children.start(
-                    Network.on(host, children.java(program, variant, options, arguments))));
+            applications.add(children.start(Network.on(host, children.java(program, variant, options, arguments))));
         }
         applications.forEach(application -> application.ask("started"));
         applications.forEach(application -> application.ask("connected"));

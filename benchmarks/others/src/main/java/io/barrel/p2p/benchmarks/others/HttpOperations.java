@@ -28,6 +28,12 @@ final class HttpOperations implements Operations {
 
     HttpOperations(Place place, @Value("${server.ssl.enabled}") boolean tls, Arrivals arrivals)
             throws IOException, GeneralSecurityException {
+        this.client = client(place, tls);
+        this.arrivals = arrivals;
+    }
+
+    /** A client of the callee. */
+    static RestClient client(Place place, boolean tls) throws IOException, GeneralSecurityException {
         // Only the certificate of this run is trusted, and it names no host.
         HttpClientConnectionManager connections = PoolingHttpClientConnectionManagerBuilder.create()
                 .setTlsSocketStrategy(new DefaultClientTlsStrategy(
@@ -36,25 +42,26 @@ final class HttpOperations implements Operations {
                         NoopHostnameVerifier.INSTANCE))
                 .setMaxConnPerRoute(Pacer.THREADS)
                 .build();
-        this.client = RestClient.builder()
+        return RestClient.builder()
                 .requestFactory(new HttpComponentsClientHttpRequestFactory(
                         HttpClients.custom().setConnectionManager(connections).build()))
                 .baseUrl((tls ? "https://" : "http://") + place.addresses().get(PacedApplication.CALLEE))
                 .build();
-        this.arrivals = arrivals;
     }
 
     static void configure(SpringApplicationBuilder builder, Place place, boolean tls) {
-        builder.sources(HttpOperations.class)
-                .properties(
-                        "server.address=" + place.host(),
-                        "server.port=" + place.port(),
-                        // By default, every hundredth call would open a connection.
-                        "server.tomcat.max-keep-alive-requests=-1",
-                        "server.ssl.enabled=" + tls,
-                        "server.ssl.key-store="
-                                + Keys.in(place.directory()).file().toUri(),
-                        "server.ssl.key-store-password=" + Keys.PASSWORD);
+        server(builder, place, tls).sources(HttpOperations.class);
+    }
+
+    static SpringApplicationBuilder server(SpringApplicationBuilder builder, Place place, boolean tls) {
+        return builder.properties(
+                "server.address=" + place.host(),
+                "server.port=" + place.port(),
+                // By default, every hundredth call would open a connection.
+                "server.tomcat.max-keep-alive-requests=-1",
+                "server.ssl.enabled=" + tls,
+                "server.ssl.key-store=" + Keys.in(place.directory()).file().toUri(),
+                "server.ssl.key-store-password=" + Keys.PASSWORD);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.barrel.p2p.benchmarks.others;
 
-import io.barrel.p2p.benchmarks.Workload.Figure;
 import io.barrel.p2p.benchmarks.Settings;
+import io.barrel.p2p.benchmarks.Workload.Figure;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ public final class Keyed {
     private static final List<String> OPERATIONS = List.of("LOCK", "CONSUME");
     private static final int KEYS = 200;
     private static final int CALLERS = 8;
-    
 
     private final List<Child> applications;
     private final long millis;
@@ -31,17 +30,27 @@ public final class Keyed {
         List<Variant<Middleware>> variants = Variant.chosen(Middleware.class).stream()
                 .filter(variant -> variant.system() == Middleware.BARREL || variant.system() == Middleware.REDIS_TLS)
                 .toList();
-        Rounds.run(settings, variants, Deployment.SERVER + 1, List.of("-Xmx256m"), (variant, children, network, results) -> {
-            Keyed run = new Keyed(Deployment.start(variant, children, KeyedApplication.class).applications(), settings.time().toMillis(), results);
-            network.set(Delay.NONE);
-            if (variant.system() == Middleware.BARREL) {
-                OPERATIONS.forEach(run::measureAMillionKeys);
-            }
-            WarmUp.run("Locks and rate limits", run.applications, results, () -> run.warmUp(network));
-            for (Delay delay : Delay.CHOSEN) {
-                network.set(delay);
-                OPERATIONS.forEach(operation -> run.measure(operation, delay)); }
-        });
+        Rounds.run(
+                settings,
+                variants,
+                Deployment.SERVER + 1,
+                List.of("-Xmx256m"),
+                (variant, children, network, results) -> {
+                    Keyed run = new Keyed(
+                            Deployment.start(variant, children, KeyedApplication.class)
+                                    .applications(),
+                            settings.time().toMillis(),
+                            results);
+                    network.set(Delay.NONE);
+                    if (variant.system() == Middleware.BARREL) {
+                        OPERATIONS.forEach(run::measureAMillionKeys);
+                    }
+                    WarmUp.run("Locks and rate limits", run.applications, results, () -> run.warmUp(network));
+                    for (Delay delay : Delay.CHOSEN) {
+                        network.set(delay);
+                        OPERATIONS.forEach(operation -> run.measure(operation, delay));
+                    }
+                });
     }
 
     private void warmUp(Network network) {
@@ -84,6 +93,9 @@ public final class Keyed {
     /** Calls a second, of all those applications together. */
     private double rate(List<Child> callers, String operation, int keys, int threads) {
         callers.forEach(caller -> caller.tell("run " + operation + " " + keys + " " + threads + " " + millis));
-        return callers.stream().map(caller -> RunningCluster.numbers(caller.hear())).mapToDouble(answer -> answer[0] * 1e9 / answer[1]).sum();
+        return callers.stream()
+                .map(caller -> RunningCluster.numbers(caller.hear()))
+                .mapToDouble(answer -> answer[0] * 1e9 / answer[1])
+                .sum();
     }
 }

@@ -44,7 +44,8 @@ public final class KeyedApplication implements Worker.Role {
             ApplicationContext context = BarrelOperations.node(builder, place).run();
             P2pLocks locks = context.getBean(P2pLocks.class);
             lockAndUnlock = key -> locks.acquire(key, Duration.ofMinutes(1)).close();
-            buckets = context.<ProxyManager<String>>getBeanProvider(ResolvableType.forClass(ProxyManager.class)).getObject();
+            buckets = context.<ProxyManager<String>>getBeanProvider(ResolvableType.forClass(ProxyManager.class))
+                    .getObject();
             LocksClient client = context.getBean(BarrelP2p.class).locksClient();
             isConnected = () -> client.seats().orElseThrow().owners().size() == middleware.applications();
         } else {
@@ -68,7 +69,12 @@ public final class KeyedApplication implements Worker.Role {
         return switch (words[0]) {
             case "started" -> "";
             case "connected" -> Long.toString(Await.each(isConnected::getAsBoolean)[0]);
-            case "run" -> run(words[1].equals("LOCK") ? lockAndUnlock : this::consume, Integer.parseInt(words[2]), Integer.parseInt(words[3]), Long.parseLong(words[4]));
+            case "run" ->
+                run(
+                        words[1].equals("LOCK") ? lockAndUnlock : this::consume,
+                        Integer.parseInt(words[2]),
+                        Integer.parseInt(words[3]),
+                        Long.parseLong(words[4]));
             default -> throw new IllegalArgumentException("not a request: " + request);
         };
     }
@@ -79,7 +85,8 @@ public final class KeyedApplication implements Worker.Role {
         }
     }
 
-    private String run(Consumer<String> operation, int keys, int threads, long millis) throws InterruptedException, ExecutionException {
+    private String run(Consumer<String> operation, int keys, int threads, long millis)
+            throws InterruptedException, ExecutionException {
         long start = System.nanoTime();
         Callable<Long> caller = () -> {
             long calls = 0;

@@ -44,8 +44,12 @@ final class RedisKeys {
         RedisURI uri = RedisURI.create(url);
         uri.setVerifyPeer(SslVerifyMode.CA);
         RedisClient lettuce = RedisClient.create(uri);
-        lettuce.setOptions(ClientOptions.builder().sslOptions(SslOptions.builder().trustManager(trusted).build()).build());
-        buckets = Bucket4jLettuce.casBasedBuilder(lettuce.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE))).build();
+        lettuce.setOptions(ClientOptions.builder()
+                .sslOptions(SslOptions.builder().trustManager(trusted).build())
+                .build());
+        buckets = Bucket4jLettuce.casBasedBuilder(
+                        lettuce.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE)))
+                .build();
     }
 
     void lockAndUnlock(String key) {

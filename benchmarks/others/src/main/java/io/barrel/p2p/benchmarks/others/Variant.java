@@ -43,7 +43,8 @@ record Variant<S>(String title, S system, List<Path> classPath) {
     /** With the jars of that directory, whose core and starter take the place of this build's. */
     private Variant<S> withBuild(File directory) {
         File[] jars = directory.listFiles(file -> file.getName().endsWith(".jar"));
-        if (jars == null || Stream.of(jars).filter(jar -> isReplaced(jar.toPath())).count() != 2) {
+        if (jars == null
+                || Stream.of(jars).filter(jar -> isReplaced(jar.toPath())).count() != 2) {
             throw new IllegalArgumentException("not a directory with one core jar and one starter jar: " + directory);
         }
         Stream<Path> others = classPath.stream().filter(entry -> !isReplaced(entry));

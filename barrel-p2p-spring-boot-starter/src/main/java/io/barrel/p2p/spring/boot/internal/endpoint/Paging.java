@@ -1,8 +1,10 @@
 package io.barrel.p2p.spring.boot.internal.endpoint;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -49,14 +51,26 @@ public final class Paging {
         return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
     }
 
-    /** The page of those items whose name matches. */
+    /** The page of those ordered items whose name matches. Only those on the page are made rows. */
     public <T, R> Page<R> search(Stream<T> items, Function<T, String> name, Function<T, R> row) {
-        return page(items.filter(item -> matches(name.apply(item))), row);
+        List<T> all = items.filter(item -> matches(name.apply(item))).toList();
+        return new Page<>(all.stream().skip(offset).limit(limit).map(row).toList(), all.size());
     }
 
-    /** The page of items that match. Only those on the page are made rows. */
-    public <T, R> Page<R> page(Stream<T> matching, Function<T, R> row) {
-        List<T> all = matching.toList();
-        return new Page<>(all.stream().skip(offset).limit(limit).map(row).toList(), all.size());
+    /** The page of unordered items that match. It takes one pass, and keeps only the items up to the page's end. */
+    public <T, R> Page<R> select(Stream<T> matching, Comparator<? super T> order, Function<T, R> row) {
+        long end = (long) offset + limit;
+        PriorityQueue<T> lastFirst = new PriorityQueue<>(order.reversed());
+        int[] count = {0};
+        matching.forEach(item -> {
+            count[0]++;
+            if (lastFirst.size() < end) {
+                lastFirst.add(item);
+            } else if (end > 0 && order.compare(item, lastFirst.element()) < 0) {
+                lastFirst.remove();
+                lastFirst.add(item);
+            }
+        });
+        return new Page<>(lastFirst.stream().sorted(order).skip(offset).map(row).toList(), count[0]);
     }
 }

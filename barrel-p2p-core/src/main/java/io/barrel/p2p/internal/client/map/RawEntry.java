@@ -1,0 +1,26 @@
+package io.barrel.p2p.internal.client.map;
+
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import java.nio.ByteBuffer;
+
+/** An entry of a map as an operator sees it, whatever its types are. Immutable. */
+public final class RawEntry {
+
+    private final String key;
+    private final ByteString value;
+
+    RawEntry(ByteString key, ByteString value) {
+        this.key = key.toStringUtf8();
+        this.value = value;
+    }
+
+    /** The key, in which bytes that are not UTF-8 are replacement characters. */
+    public String key() {
+        return key;
+    }
+
+    /** A read-only view of the node's bytes. */
+    public ByteBuffer value() {
+        return value.asReadOnlyByteBuffer();
+    }
+}
