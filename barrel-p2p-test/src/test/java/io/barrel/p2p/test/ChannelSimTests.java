@@ -53,7 +53,7 @@ class ChannelSimTests implements SimProtocols.Listener {
         numbers.computeIfAbsent(node, first -> new ArrayList<>()).add(number);
     }
 
-    /** Starts that many nodes, and waits until the links of their joins have ended. The others are for churn. */
+    /** Starts that many nodes, and lets them rest. The others are for churn. */
     private SimCluster start(int size, long seed) {
         SimCluster cluster = SimCluster.of(2 * size)
                 .seed(seed)
@@ -110,21 +110,6 @@ class ChannelSimTests implements SimProtocols.Listener {
         }
         cluster.settle(ofSeconds(3));
         deliveries.forEach(received -> assertReachedOnce(received, cluster.up()));
-    }
-
-    @ParameterizedTest
-    @MethodSource("io.barrel.p2p.test.MeshSimTests#seeds")
-    void channelsAreOpenOnlyWhileBroadcastsAreFrequent(long seed) {
-        SimCluster cluster = start(16, seed);
-        // The failure detector and the shuffles of the overlay open some links too.
-        long atRest = cluster.channels(0);
-        assertThat(maxHops(publishSeries(cluster, 0, 1))).isGreaterThan(1);
-        assertThat(cluster.channels(0)).isLessThanOrEqualTo(atRest + 1);
-
-        publishSeries(cluster, 0, 1);
-        assertThat(cluster.channels(0)).isEqualTo(15 - cluster.views(0).active().size());
-
-        assertThat(maxHops(publishSeries(cluster.settle(ofSeconds(150)), 0, 1))).isGreaterThan(1);
     }
 
     @ParameterizedTest

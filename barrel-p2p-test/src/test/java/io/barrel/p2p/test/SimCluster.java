@@ -400,14 +400,6 @@ public final class SimCluster {
         return new OverlayCheck(network(), config);
     }
 
-    /** How many links a node has to nodes that are not its neighbours. */
-    long channels(int index) {
-        return up().stream()
-                .filter(peer -> !hasActive(index, peer)
-                        && network().node(index).link(network().node(peer).id()) != null)
-                .count();
-    }
-
     private SimNetwork network() {
         if (network == null) {
             SimNetwork running = new SimNetwork(size, seed, config, times, settings);

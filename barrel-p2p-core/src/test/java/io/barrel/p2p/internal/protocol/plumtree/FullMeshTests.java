@@ -12,8 +12,10 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.property.Inputs;
 import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractSet;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -69,6 +71,28 @@ class FullMeshTests {
                 .as("z must not overtake y")
                 .extracting(push -> PlumtreeFixture.text(push.payload()))
                 .containsExactly("y", "z");
+    }
+
+    @Test
+    void channelsAreDialledOnlyForFrequentSmallBroadcastsOfTheirTopics() {
+        PlumtreeFixture machine = meshOf("a", "b");
+        machine.handle(tree -> tree.onMemberUp(node("c"), machine.now));
+
+        assertThat(dials(machine, "other", 1)).isZero();
+        assertThat(dials(machine, "other", 1)).isZero();
+        assertThat(dials(machine, "direct", 1)).as("the first").isZero();
+        assertThat(dials(machine.advance(30_001), "direct", 1)).as("a rare one").isZero();
+        assertThat(dials(machine, "direct", FullMesh.MAX_CHANNEL_PAYLOAD + 1)).isZero();
+        assertThat(dials(machine, "direct", FullMesh.MAX_CHANNEL_PAYLOAD)).isOne();
+        assertThat(dials(machine.advance(9_999), "direct", 1))
+                .as("after a failed dial")
+                .isZero();
+        assertThat(dials(machine.advance(1), "direct", 1)).isOne();
+    }
+
+    private static int dials(PlumtreeFixture machine, String topic, int bytes) {
+        machine.handle(tree -> tree.publish(topic, ByteBuffer.allocate(bytes), Map.of(), machine.now));
+        return Collections.frequency(machine.outputs, new GossipOutput.Connect(node("c")));
     }
 
     @Test

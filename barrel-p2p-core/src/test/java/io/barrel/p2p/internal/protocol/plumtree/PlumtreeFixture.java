@@ -37,7 +37,7 @@ public final class PlumtreeFixture {
                 config,
                 new SplittableRandom(7),
                 new NeighbourLinks(congested::contains),
-                topic -> false,
+                "direct"::equals,
                 push -> false,
                 new RecordingEffects<>(this::on));
     }

@@ -84,7 +84,10 @@ public final class FeaturesApplication implements Worker.Role {
                     () -> instance.getCluster().getMembers().size(),
                     place.contacts().size());
             Map<String, Order> map = instance.getReplicatedMap(NAME);
-            steps.put("put", size -> map.putAll(orders(size)));
+            steps.put("put", size -> {
+                map.putAll(orders(size));
+                Await.until(map::size, size);
+            });
             steps.put("get", size -> getEach(size, map::get));
         }
     }
