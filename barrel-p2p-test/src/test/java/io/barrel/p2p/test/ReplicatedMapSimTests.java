@@ -85,7 +85,10 @@ class ReplicatedMapSimTests {
         assertThat(read()).containsExactly(Map.of());
     }
 
-    /** The first writes prune the tree. From then on a broadcast is one message to each of the nine other nodes. */
+    /**
+     * The first writes prune the tree. From then on a broadcast is one message to each of the nine other nodes, or two
+     * if a large one follows it on the tree.
+     */
     @Test
     void backlogOfWritesReachesAllInFewBroadcasts() {
         for (int i = 0; i < 3; i++) {
@@ -98,6 +101,6 @@ class ReplicatedMapSimTests {
         }
         cluster.settle(Duration.ofSeconds(2));
         assertThat(read()).singleElement().satisfies(all -> assertThat(all).hasSize(1_000));
-        assertThat(cluster.protocols().messages(SimProtocols.Kind.PUSH)).isLessThan(100);
+        assertThat(cluster.protocols().messages(SimProtocols.Kind.PUSH)).isLessThan(200);
     }
 }

@@ -13,11 +13,11 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -324,19 +324,18 @@ public final class Plumtree {
         if (!mayChangeRoute && !routes.knowsSourceOf(push)) {
             return List.of();
         }
-        List<Push> overtaken = new ArrayList<>();
         List<MessageId> ids = routes.add(push, direct, now);
         // The tree begins with links over which the origin has sent its direct broadcasts too.
-        for (MessageId id : push.origin().equals(self) && !direct ? List.<MessageId>of() : ids) {
-            MessageCache.CachedPush cached = cache.get(id);
-            if (cached != null) {
-                overtaken.add(
-                        direct
-                                ? cached.push().inMesh(push.mesh())
-                                : cached.push().keepingTree());
-            }
+        if (ids.isEmpty() || (push.origin().equals(self) && !direct)) {
+            return List.of();
         }
-        return overtaken;
+        return ids.stream()
+                .map(cache::get)
+                .filter(Objects::nonNull)
+                .map(cached -> direct
+                        ? cached.push().inMesh(push.mesh())
+                        : cached.push().keepingTree())
+                .toList();
     }
 
     private void send(NodeId peer, List<Push> overtaken, Push push) {
