@@ -12,6 +12,7 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +35,7 @@ class MapReadCacheTests extends LocalNodesTest {
 
     private record Box(Object content) {}
 
-    private record Copying(List<String> content) {
+    record Copying(List<String> content) {
         @Override
         public List<String> content() {
             return List.copyOf(content);
@@ -89,11 +90,11 @@ class MapReadCacheTests extends LocalNodesTest {
                 .allSatisfy(value -> assertThat(readsOfThreeGets(node, value)).isOne());
         assertThat(List.of(
                         new byte[1],
-                        new StringBuilder(),
+                        new BitSet(),
                         new AtomicInteger(),
                         new Box(new int[0]),
                         new Box(new ArrayList<>()),
-                        new Box(List.of(new StringBuilder())),
+                        new Box(List.of(new BitSet())),
                         new Box(Map.of("a", new HashSet<>())),
                         new Box(Optional.of(new int[0])),
                         new Box(Collections.unmodifiableList(new ArrayList<>())),
