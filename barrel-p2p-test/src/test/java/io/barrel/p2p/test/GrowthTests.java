@@ -62,7 +62,7 @@ class GrowthTests {
     }
 
     private static long observation(Kind kind, int size) throws Exception {
-        return run(kind, size).get(GrowthScenario.OBSERVE).values().stream()
+        return run(kind, size).getOrDefault(GrowthScenario.OBSERVE, Map.of()).values().stream()
                 .mapToLong(count -> count)
                 .sum();
     }
