@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -170,12 +171,16 @@ public final class FeaturesApplication implements Worker.Role {
         switch (words[0]) {
             case "started", "connected" -> {}
             case "time" -> {
-                double nanos = time(steps.get(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]));
+                double nanos = time(step(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]));
                 return Double.toString(words[1].equals("get") ? nanos / BATCH : nanos);
             }
-            default -> steps.get(words[0]).run(Integer.parseInt(words[1]));
+            default -> step(words[0]).run(Integer.parseInt(words[1]));
         }
         return "";
+    }
+
+    private Step step(String name) {
+        return Objects.requireNonNull(steps.get(name), name);
     }
 
     /** Repeats a step for that long, and returns its mean in nanoseconds. */

@@ -68,7 +68,7 @@ public final class KeyedApplication implements Worker.Role {
         String[] words = request.split(" ", -1);
         return switch (words[0]) {
             case "started" -> "";
-            case "connected" -> Long.toString(Await.each(isConnected::getAsBoolean)[0]);
+            case "connected" -> Long.toString(Await.each(isConnected)[0]);
             case "run" ->
                 run(
                         words[1].equals("LOCK") ? lockAndUnlock : this::consume,

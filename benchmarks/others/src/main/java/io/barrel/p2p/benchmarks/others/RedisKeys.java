@@ -52,6 +52,7 @@ final class RedisKeys {
                 .build();
     }
 
+    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the lock
     void lockAndUnlock(String key) {
         RLock lock = redisson.getLock(key);
         lock.lock();
