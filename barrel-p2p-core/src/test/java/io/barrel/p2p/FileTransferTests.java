@@ -3,6 +3,7 @@ package io.barrel.p2p;
 import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +26,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -43,6 +45,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -132,6 +135,36 @@ class FileTransferTests extends LocalNodesTest {
         assertThat(received).hasSize(1);
         assertThat(progress.get(0)).isGreaterThanOrEqualTo(had + PIECE);
         assertNothingLeft();
+    }
+
+    /** As another receiver with the same directory does. */
+    @ParameterizedTest(name = "replaced: {0}")
+    @ValueSource(booleans = {false, true})
+    void fileThatSomebodyElseWritesIsRefused(boolean replaced) throws NoSuchAlgorithmException {
+        accept(LENGTH, received::add);
+        Path part = part();
+        LongConsumer interference = sent -> {
+            if (sent == 10L * PIECE) {
+                await().until(() -> Files.exists(part) && Files.size(part) > 0);
+                assertThatNoException().isThrownBy(() -> {
+                    if (replaced) {
+                        Files.delete(part);
+                    }
+                    Files.write(
+                            part,
+                            new byte[replaced ? LENGTH : 1],
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
+                });
+            }
+        };
+
+        assertThatThrownBy(() -> new FileTransfer(nodes.get(0).p2p.streams())
+                        .send(nodes.get(1).name, "photos", "shared", content, interference))
+                .isInstanceOfSatisfying(
+                        FileRefusedException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(FileFailure.CHECKSUM_MISMATCH));
+        assertThat(received).isEmpty();
     }
 
     /** Fails in the middle, once a part has arrived. */

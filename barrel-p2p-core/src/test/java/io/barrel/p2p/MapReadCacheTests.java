@@ -66,9 +66,12 @@ class MapReadCacheTests extends LocalNodesTest {
     }
 
     private int readsOfThreeGets(LocalNode node, Object value) {
-        ReplicatedMap<String, Object> map = node.p2p.maps().map("m", MapFormat.TEXT, format(text -> value));
+        MapFormat<Object> values = format(text -> value);
         reads.set(0);
-        IntStream.range(0, 3).forEach(number -> assertThat(map.get("k")).containsSame(value));
+        IntStream.range(0, 3)
+                .forEach(number -> assertThat(
+                                node.p2p.maps().map("m", MapFormat.TEXT, values).get("k"))
+                        .containsSame(value));
         return reads.get();
     }
 

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -63,8 +64,12 @@ final class FileReceiver implements StreamHandler {
         Part part = parts.acquire(stream.node(), file);
         try {
             FileResponse.CONTINUE.write(stream.output(), part.length());
-            String checksum = append(stream.input(), part, file.length() - part.length());
+            String checksum = append(stream.input(), part.path(), file.length() - part.length());
             parts.complete(part);
+            if (checksum == null) {
+                checksum = FileHeader.of(file.name(), () -> Files.newInputStream(part.path()))
+                        .checksum();
+            }
             if (!checksum.equals(file.checksum())) {
                 return FileResponse.CHANGED;
             }
@@ -88,14 +93,16 @@ final class FileReceiver implements StreamHandler {
         }
     }
 
-    /** Returns the checksum of the whole file. */
-    private static String append(InputStream in, Part part, long length) throws IOException {
+    /**
+     * Returns the checksum of the received bytes, if the file consists of exactly these. It does not after a resume, or
+     * if another receiver in the same directory has written or replaced it.
+     */
+    private static @Nullable String append(InputStream in, Path part, long length) throws IOException {
         MessageDigest digest = Sha256.newDigest();
-        if (part.length() > 0) {
-            Files.copy(part.path(), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-        }
         try (OutputStream out = new DigestOutputStream(
-                Files.newOutputStream(part.path(), StandardOpenOption.CREATE, StandardOpenOption.APPEND), digest)) {
+                Files.newOutputStream(part, StandardOpenOption.CREATE, StandardOpenOption.APPEND), digest)) {
+            Object opened =
+                    Files.readAttributes(part, BasicFileAttributes.class).fileKey();
             byte[] chunk = new byte[CHUNK_BYTES];
             for (long remaining = length; remaining > 0; ) {
                 int count = in.read(chunk, 0, (int) Math.min(CHUNK_BYTES, remaining));
@@ -105,7 +112,10 @@ final class FileReceiver implements StreamHandler {
                 out.write(chunk, 0, count);
                 remaining -= count;
             }
+            // While the file is open, no other one can get its key.
+            BasicFileAttributes written = Files.readAttributes(part, BasicFileAttributes.class);
+            boolean isUntouched = opened != null && opened.equals(written.fileKey()) && written.size() == length;
+            return isUntouched ? HexFormat.of().formatHex(digest.digest()) : null;
         }
-        return HexFormat.of().formatHex(digest.digest());
     }
 }

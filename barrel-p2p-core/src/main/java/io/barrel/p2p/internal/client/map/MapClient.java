@@ -41,8 +41,10 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     private final MapKeys<K> keys;
     private final MapSerializer<V> values;
     private final MapOptions options;
-    /** Stands for this object in the cache, which must not keep it in the heap. */
-    private final Object reader = new Object();
+    private final Reader reader;
+
+    /** Objects with equal readers share their cached reads, so a program may open its map for each call. */
+    private record Reader(String map, MapFormat<?> keys, MapFormat<?> values) {}
 
     private record SerializedEntry(SerializedKey key, ByteString value) {}
 
@@ -52,6 +54,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         this.keys = new MapKeys<>(name, keys);
         this.values = MapSerializer.ofValues(name, values);
         this.options = options;
+        this.reader = new Reader(name, keys, values);
     }
 
     @Override
@@ -98,7 +101,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         return Optional.of(value);
     }
 
-    @SuppressWarnings("unchecked") // this object has decoded it
+    @SuppressWarnings("unchecked") // an equal format has decoded it
     private V valueOf(Read cached) {
         return cached.value == null ? decode(cached.key, cached.bytes) : (V) cached.value;
     }

@@ -49,7 +49,7 @@ final class ReadCache {
         }
     }
 
-    /** Two objects of one map may have different formats, so each is a reader of its own. */
+    /** The reader stands for a map and its formats. */
     private record ReaderKey(Object reader, Object key) {}
 
     private static final class Table {

@@ -59,6 +59,11 @@ public final class P2pMaps {
     /** One for each type, so that a map that is opened again keeps the index of its keys. */
     private final Map<Type, ObjectFormat<?>> keyFormats = new ConcurrentHashMap<>();
 
+    /** One for each type, so that a map that is opened again keeps its cached values. */
+    private final Map<ValueType, ObjectFormat<?>> valueFormats = new ConcurrentHashMap<>();
+
+    private record ValueType(Type type, Text text) {}
+
     private record Known(ObjectFormat<?> keys, ObjectFormat<?> values) {}
 
     P2pMaps(ReplicatedMaps maps, PayloadWriter writer, PayloadConverter converter, NamedOptions<Declared> options) {
@@ -92,7 +97,9 @@ public final class P2pMaps {
                 keyFormats.computeIfAbsent(keys, type -> ObjectFormat.ofKeys(writer, converter, type));
         // Live properties are read as String, whatever type their writer has declared.
         Text text = name.equals(LiveProperties.MAP) ? Text.VERBATIM : Text.SERIALIZED;
-        ObjectFormat<V> valueFormat = new ObjectFormat<>(writer, converter, values, text);
+        @SuppressWarnings("unchecked") // a format of that type
+        ObjectFormat<V> valueFormat = (ObjectFormat<V>) valueFormats.computeIfAbsent(
+                new ValueType(values, text), type -> new ObjectFormat<>(writer, converter, values, text));
         ReplicatedMap<K, V> map = maps.map(name, forCore(keys, keyFormat), valueFormat, options(name));
         known.put(name, new Known(keyFormat, valueFormat));
         return map;
