@@ -50,7 +50,7 @@ class MessagingTests extends MessagesTest {
             assertThat(node.p2p.connections()).hasSizeGreaterThanOrEqualTo(6);
             // A handler's place is given back after its reply.
             await().untilAsserted(
-                            () -> assertThat(node.p2p.messaging().status()).isEqualTo(new MessagingStatus(0, 0, 8)));
+                            () -> assertThat(node.p2p.messaging().status()).isEqualTo(new MessagingStatus(0, 0, 10)));
         });
     }
 

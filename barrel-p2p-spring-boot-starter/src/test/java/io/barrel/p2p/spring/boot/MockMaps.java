@@ -33,7 +33,7 @@ public final class MockMaps {
         given(maps.map(any(), any(), any())).willReturn(flags);
         given(maps.map(any(), any(), any(), any())).willReturn(flags);
         given(flags.snapshot())
-                .willReturn(Map.of("beta".getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8.encode("true")));
+                .willReturn(Map.of("beta".getBytes(StandardCharsets.UTF_8), "true".getBytes(StandardCharsets.UTF_8)));
         given(flags.put(any(), any())).willReturn(CompletableFuture.completedStage(null));
         given(flags.remove(any())).willReturn(CompletableFuture.completedStage(null));
     }

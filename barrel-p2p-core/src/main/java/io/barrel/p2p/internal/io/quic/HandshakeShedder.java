@@ -12,8 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
 @SuppressWarnings("FutureReturnValueIgnored") // a marker that cannot be sent is lost
 final class HandshakeShedder {
 
-    /** No QUIC packet or probe of a port has this size. */
-    private static final int MARKER_BYTES = Long.BYTES;
+    /**
+     * A zero and a number. No QUIC packet or probe of a port has this size. Without the zero, a marker could look like a
+     * truncated Initial packet, which is dropped before it gets here.
+     */
+    private static final int MARKER_BYTES = 1 + Long.BYTES;
 
     private static final long MAX_MARKER_AGE_MILLIS = 60_000;
 
@@ -31,7 +34,7 @@ final class HandshakeShedder {
     boolean drops(DatagramPacket packet) {
         ByteBuf content = packet.content();
         if (content.readableBytes() == MARKER_BYTES) {
-            long number = content.readLong() ^ secret;
+            long number = content.skipBytes(1).readLong() ^ secret;
             long now = connections.loop().now();
             if (number <= now && number >= now - MAX_MARKER_AGE_MILLIS) {
                 backlog.onMarker(number);
@@ -49,6 +52,7 @@ final class HandshakeShedder {
     private void sendMarker(long number, InetSocketAddress peer) {
         AddressSockets sockets = connections.sockets();
         Channel socket = sockets.receiverOf(peer);
-        socket.writeAndFlush(new DatagramPacket(Unpooled.copyLong(number ^ secret), sockets.addressOf(socket)));
+        ByteBuf marker = Unpooled.buffer(MARKER_BYTES).writeByte(0).writeLong(number ^ secret);
+        socket.writeAndFlush(new DatagramPacket(marker, sockets.addressOf(socket)));
     }
 }

@@ -95,7 +95,9 @@ final class MapContributor implements EndpointContributor {
             return MapsDescriptor.Content.counts(status);
         }
         requireSynchronized(node);
-        Stream<RawEntry> entries = ((MapsClient) node.maps()).entries(name);
+        Stream<RawEntry> entries = maps instanceof MapsClient client
+                ? client.entries(name)
+                : open(name).snapshot().entrySet().stream().map(RawEntry::of);
         return MapsDescriptor.Content.of(
                 status, entries, call.optionalKey("key"), Paging.of(call), properties.showValues());
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -65,12 +66,15 @@ final class ReminderContributor implements EndpointContributor {
         String name = call.optionalKey("reminder");
         Predicate<ReminderStatus> filter = inState(call.optional("state"))
                 .and(reminder -> name == null || reminder.name().equals(name));
-        RemindersDescriptor.Content content = RemindersDescriptor.Content.of(topic, client(), filter, Paging.of(call));
+        RemindersDescriptor.Content content =
+                RemindersDescriptor.Content.of(reminders.status(topic), unordered(topic), filter, Paging.of(call));
         return call.seesData() ? content : content.counts();
     }
 
-    private RemindersClient client() {
-        return (RemindersClient) node.reminders();
+    private Stream<ReminderStatus> unordered(String topic) {
+        return node.reminders() instanceof RemindersClient client
+                ? client.stream(topic)
+                : reminders.list(topic).stream();
     }
 
     private void requireTopic(String topic) {
@@ -118,7 +122,7 @@ final class ReminderContributor implements EndpointContributor {
             requireSynchronized(node);
             requireTopic(topic);
             Paging paging = Paging.of(call);
-            List<String> names = client().stream(topic)
+            List<String> names = unordered(topic)
                     .filter(ReminderStatus::isFailed)
                     .map(ReminderStatus::name)
                     .filter(paging::matches)

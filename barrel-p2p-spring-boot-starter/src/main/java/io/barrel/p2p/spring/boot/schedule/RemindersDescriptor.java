@@ -1,6 +1,5 @@
 package io.barrel.p2p.spring.boot.schedule;
 
-import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.TopicStatus;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -96,18 +96,19 @@ record RemindersDescriptor(List<Topic> topics, int total, int matching) implemen
                 .thenComparing(reminder -> reminder.next().orElse(Instant.MAX))
                 .thenComparing(ReminderStatus::name);
 
-        static Content of(String topic, RemindersClient reminders, Predicate<ReminderStatus> filter, Paging paging) {
-            TopicStatus status = reminders.status(topic);
+        static Content of(
+                TopicStatus status, Stream<ReminderStatus> reminders, Predicate<ReminderStatus> filter, Paging paging) {
+
             int[] total = {0};
             Page<Entry> page = paging.select(
-                    reminders.stream(topic).filter(reminder -> {
+                    reminders.filter(reminder -> {
                         total[0]++;
                         return filter.test(reminder) && paging.matches(reminder.name());
                     }),
                     URGENT_FIRST,
                     Entry::of);
             return new Content(
-                    topic,
+                    status.topic(),
                     names(status.nodes()),
                     page.rows(),
                     total[0],
