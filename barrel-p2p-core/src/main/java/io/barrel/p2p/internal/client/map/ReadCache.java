@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches what {@code get} has computed for immutable keys: their serialized form, and their value if that is immutable
- * too. It serves all maps of one run of a node. It takes only memory that the entries leave unused, at most a quarter of
- * their budget, and the garbage collector may discard it. Any thread; its table is a concurrent map.
+ * too. It serves all maps of one run of a node. It takes only memory that the entries leave unused, at most a quarter
+ * of their budget, and the garbage collector may discard it. Any thread; its table is a concurrent map.
  */
 final class ReadCache {
 

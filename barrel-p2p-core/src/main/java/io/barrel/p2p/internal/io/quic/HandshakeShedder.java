@@ -13,8 +13,8 @@ import java.util.concurrent.ThreadLocalRandom;
 final class HandshakeShedder {
 
     /**
-     * A zero and a number. No QUIC packet or probe of a port has this size. Without the zero, a marker could look like a
-     * truncated Initial packet, which is dropped before it gets here.
+     * A zero and a number. No QUIC packet or probe of a port has this size. Without the zero, a marker could look like
+     * a truncated Initial packet, which is dropped before it gets here.
      */
     private static final int MARKER_BYTES = 1 + Long.BYTES;
 

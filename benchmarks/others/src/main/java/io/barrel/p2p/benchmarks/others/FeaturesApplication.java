@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-/** One of the Spring Boot applications of {@link Features}. The first one measures, and the second one receives files. */
+/** One of the Spring Boot applications of {@link Features}. The first measures, and the second receives files. */
 public final class FeaturesApplication implements Worker.Role {
 
     private static final String NAME = "features";

@@ -62,7 +62,7 @@ public final class KeyedApplication implements Worker.Role {
         Worker.run(() -> new KeyedApplication(Middleware.valueOf(arguments[0]), place));
     }
 
-    /** {@code run <LOCK|CONSUME> <keys, or 0 for new ones> <threads> <milliseconds>} has the calls and their nanoseconds. */
+    /** {@code run <LOCK|CONSUME> <keys, or 0 for new ones> <threads> <millis>} has the calls and their nanoseconds. */
     @Override
     public String answer(String request) throws InterruptedException, ExecutionException {
         String[] words = request.split(" ", -1);

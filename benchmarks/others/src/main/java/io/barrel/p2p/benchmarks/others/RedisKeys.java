@@ -20,7 +20,7 @@ import org.redisson.config.Config;
 import org.redisson.config.SslVerificationMode;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
-/** Redisson's locks, and Bucket4j's buckets through Lettuce. Both trust the certificate of this run, which names no host. */
+/** Redisson's locks, and Bucket4j's buckets through Lettuce. Both trust the certificate of this run. */
 final class RedisKeys {
 
     final ProxyManager<String> buckets;
