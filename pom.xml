@@ -102,7 +102,7 @@
             io.barrel.p2p.store.StoreStatus#opened(io.barrel.p2p.store.StoreContent,long,long);
             io.barrel.p2p.transport.TransportStatistics#TransportStatistics(long,long,int,int,int,long,long,long,long);
         </released.removals>
-        <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
+        <!-- The profile central requires these: see "Publish" in RELEASING.md. -->
         <owner.name/>
         <owner.email/>
         <owner.url/>

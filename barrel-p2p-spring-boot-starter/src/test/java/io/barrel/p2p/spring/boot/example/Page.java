@@ -25,6 +25,7 @@ record Page(String text) {
             "ARCHITECTURE.md",
             "SECURITY.md",
             "CONTRIBUTING.md",
+            "RELEASING.md",
             "CHANGELOG.md",
             "benchmarks/README.md",
             "deploy/README.md",
