@@ -598,6 +598,7 @@
                         <systemPropertyVariables>
                             <tests.logs>${tests.logs}</tests.logs>
                             <p2p.test.seed>${p2p.test.seed}</p2p.test.seed>
+                            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>

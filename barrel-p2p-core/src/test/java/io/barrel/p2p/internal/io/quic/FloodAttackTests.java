@@ -11,14 +11,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Packets of senders that are spoofed, or never continue: what they cost, and what they make the node keep. */
 @Tag("long")
+@Timeout(value = 4, unit = TimeUnit.MINUTES)
 class FloodAttackTests {
 
     private static final int MAX_PENDING = 16;

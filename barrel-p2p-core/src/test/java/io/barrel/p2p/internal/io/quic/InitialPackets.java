@@ -1,13 +1,17 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.p2p.internal.io.quic.LoadAttackFixture.eventually;
+
 import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
@@ -33,18 +37,25 @@ final class InitialPackets {
                 RawPeer client = new RawPeer(TestCertificate.fresh())) {
             unresponsive.setSoTimeout(TIMEOUT_MILLIS);
             PeerAddress address = new PeerAddress("127.0.0.1", unresponsive.getLocalPort());
-            DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
-            while (packets.size() < count) {
+            for (int i = 0; i < count; i++) {
+                // A dial takes 1 MB of native memory, so a packet that is skipped must not cause another.
                 client.dial(address);
-                unresponsive.receive(packet);
-                byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
-                int end = CONNECTION_ID + bytes[CONNECTION_ID_LENGTH];
-                if (connections.add(Arrays.toString(Arrays.copyOfRange(bytes, CONNECTION_ID, end)))) {
-                    packets.add(bytes);
-                }
+                packets.add(eventually()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> receive(unresponsive), packet -> connections.add(connectionId(packet))));
             }
         }
         return new InitialPackets(packets);
+    }
+
+    private static byte[] receive(DatagramSocket socket) throws IOException {
+        DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
+        socket.receive(packet);
+        return Arrays.copyOf(packet.getData(), packet.getLength());
+    }
+
+    private static String connectionId(byte[] packet) {
+        return HexFormat.of().formatHex(packet, CONNECTION_ID, CONNECTION_ID + packet[CONNECTION_ID_LENGTH]);
     }
 
     /** The next of them; after the last, the first again. */

@@ -1,5 +1,8 @@
 package io.barrel.p2p.internal.io.quic;
 
+import static io.barrel.testsupport.Timeouts.AWAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barrel.p2p.wire.PeerAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -87,6 +90,8 @@ final class RawPeer implements AutoCloseable {
 
     @Override
     public void close() {
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        assertThat(group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(AWAIT_TIMEOUT.toMillis()))
+                .as("the event loop has ended")
+                .isTrue();
     }
 }
