@@ -62,9 +62,6 @@ spec:
             # that no job, reminder or leader runs while the database is down, and that one pod fires all reminders of a topic.
             # - name: BARREL_P2P_JDBC_LEASE_ALWAYS
             #   value: "true"
-            # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
-            # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
-            #   value: "24"
           # Sets BARREL_P2P_COOKIE.
           envFrom:
             - secretRef:

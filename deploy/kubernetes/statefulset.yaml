@@ -64,9 +64,6 @@ spec:
               value: kubernetes
             - name: BARREL_P2P_DISCOVERY_DNS_NAMES
               value: barrel-p2p-peers
-            # With 7 to 16 replicas, this links all pods, so that a broadcast takes one hop.
-            # - name: BARREL_P2P_MEMBERSHIP_ACTIVESIZE
-            #   value: "24"
           envFrom:
             - secretRef:
                 name: barrel-p2p-cookie

@@ -36,10 +36,12 @@ class TwoInstancesTests {
                 .run(
                         "--barrel.p2p.contact-nodes=" + String.join(",", cluster.contacts()),
                         "--barrel.p2p.cookie=" + TestCluster.COOKIE,
+                        "--barrel.p2p.cluster-name=default",
                         "--barrel.p2p.bind-address=127.0.0.1",
                         "--barrel.p2p.listen-port=0",
                         "--barrel.p2p.data-dir=" + directory.resolve("data"),
-                        "--barrel.p2p.discovery.dir=" + directory.resolve("discovery"));
+                        "--barrel.p2p.discovery.dir=" + directory.resolve("discovery"),
+                        "--server.port=0");
     }
 
     static class Ticker {

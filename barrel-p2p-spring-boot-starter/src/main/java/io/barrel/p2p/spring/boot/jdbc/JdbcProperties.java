@@ -102,8 +102,8 @@ public record JdbcProperties(
      *
      * @param enabled Whether leases are kept in the table p2p_lease. Without them, both sides of a network partition
      *     can work.
-     * @param always Whether every election, job, lock and reminder topic takes a lease in the database. Set it if the
-     *     instances cannot reach each other.
+     * @param always Whether every election, job, ShedLock lock and reminder topic takes a lease in the database. Set
+     *     it if the instances cannot reach each other.
      */
     public record Lease(
             @DefaultValue("true") boolean enabled,

@@ -2,10 +2,8 @@ package io.barrel.p2p.spring.boot.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Runs the code of docs/how-to/paths.md. */
@@ -18,17 +16,5 @@ class PathsPageTests {
 
         assertThat(tunnel.towards(NodeId.of("orders@berlin-2"), address)).contains(new PeerAddress("127.0.0.1", 7_002));
         assertThat(tunnel.towards(NodeId.of("orders@paris-1"), address)).isEmpty();
-    }
-
-    @Test
-    void nearestLinkedNodeThatHasACopyIsFound() {
-        NearestCopy copies = new NearestCopy(new MockNode().paths);
-
-        assertThat(copies.of(Set.of(MockNode.SELF, MockNode.ACTIVE))
-                        .toCompletableFuture()
-                        .join())
-                .contains(MockNode.ACTIVE);
-        assertThat(copies.of(Set.of(MockNode.PASSIVE)).toCompletableFuture().join())
-                .isEmpty();
     }
 }

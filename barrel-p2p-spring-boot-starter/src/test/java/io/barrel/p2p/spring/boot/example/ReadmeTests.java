@@ -83,7 +83,6 @@ class ReadmeTests {
                 List.of(Sale.class),
                 directory.resolve("one"),
                 "spring.application.name=shop",
-                "barrel.p2p.scope=application",
                 "management.endpoints.web.exposure.include=health,p2p",
                 "management.endpoint.p2p.access=unrestricted")) {
             Shell shell = new Shell(directory).host("localhost", one);
@@ -117,7 +116,6 @@ class ReadmeTests {
                 List.of(Sale.class, Caching.class),
                 data,
                 "spring.application.name=shop",
-                "barrel.p2p.scope=application",
                 "barrel.p2p.contact-nodes=" + contact);
     }
 
