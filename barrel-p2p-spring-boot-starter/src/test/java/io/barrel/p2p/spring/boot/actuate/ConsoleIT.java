@@ -576,7 +576,7 @@ class ConsoleIT extends InBrowserTest {
 
         page().search("Search reminders", "er-33");
         awaitPage(() -> assertThat(page().rows("reminders", REMINDERS))
-                .containsExactly("order-33 | waiting | 1 Mar 2099, 12:00:33 | – | 0 | – | Fire now…Cancel…"));
+                .containsExactly("order-33 | waiting | 1 Mar 2099, 12:00:33 | – | 0 | – | Fire…Cancel…"));
         page().operate("Fire order-33 now");
         awaitPage(() -> assertThat(fired).containsOnlyOnce("order-33").doesNotContain("order-34"));
     }

@@ -114,7 +114,7 @@ function operations({job, nodes, runningAt, pausedSince}) {
                 destructive: true,
             })
             : change("now", "It runs as soon as a node has a thread for it.", {
-                label: "Run now",
+                label: "Run",
                 title: `Run ${job} now`,
                 text: "One of the nodes that have the job runs it at once. Its next tick stays as it is.",
             }),

@@ -130,7 +130,7 @@ function operations(topic, {reminder, runningAt, failed, next}) {
                 destructive: true,
             })
             : change("now", "It fires as soon as a node can handle it.", {
-                label: "Fire now",
+                label: "Fire",
                 title: `Fire ${reminder} now`,
                 text: "One of the nodes that handle the topic gets this reminder at once. If it repeats, its next time stays as it is.",
             }),
