@@ -116,7 +116,8 @@ public final class AuthenticationFailures {
     private String fix(AuthFailure reason) {
         return switch (reason) {
             case COOKIE_MISMATCH ->
-                "Give both nodes the same barrel.p2p.cookie."
+                "If both nodes belong to one cluster, give them the same barrel.p2p.cookie. If they belong to different"
+                        + " environments, correct the seed nodes instead."
                         + (blankInCookie
                                 ? " A cookie of this node begins or ends with white space, which counts."
                                 : "");
