@@ -7,9 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobUnattended;
 import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.ScheduledJob;
+import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.scope.Scope;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +70,39 @@ class JobTimingTests {
         have(0);
         assertThat(nodes.runs).isNotEmpty().allMatch(run -> run.tick() > on && run.occurrence.missed() == 0);
         assertThat(nodes.at(1).job().isOff()).isFalse();
+    }
+
+    /** A node with an application name first has to learn whether another application had the job before. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void jobOfANamedApplicationThatWasOffCatchesUpOnNothing(int size) {
+        try (InMemoryCluster cluster = TestCluster.builder(size)
+                .configure((node, index) -> node.with(Scope.of("shop", null)))
+                .inMemory()) {
+            List<TestNode> all = List.copyOf(cluster.nodes());
+            all.forEach(cluster::stop);
+            List<Occurrence> runs = new ArrayList<>();
+            Function<Schedules, ScheduledJob> on =
+                    jobs -> jobs.schedule("job", Recurrence.every(Duration.ofSeconds(50)), runs::add);
+            deploy(cluster, all, on);
+            deploy(cluster, all, jobs -> jobs.turnOff("job"));
+            runs.clear();
+
+            deploy(cluster, all, on);
+
+            assertThat(runs).isNotEmpty().allMatch(run -> run.missed() == 0);
+        }
+    }
+
+    /** Starts all nodes, gives them that job once they are synchronized, and stops them after three minutes. */
+    private static void deploy(InMemoryCluster cluster, List<TestNode> all, Function<Schedules, ScheduledJob> job) {
+        all.forEach(cluster::restart);
+        cluster.advance(Duration.ofSeconds(30));
+        List<ScheduledJob> jobs =
+                all.stream().map(node -> job.apply(node.p2p().schedules())).toList();
+        cluster.advance(Duration.ofMinutes(3));
+        all.forEach(cluster::stop);
+        jobs.forEach(ScheduledJob::close);
     }
 
     @Test

@@ -333,7 +333,8 @@ public final class JobScheduler {
                 deadlines.add(job.name, now + TaskRunner.RECHECK_MILLIS);
             }
         }
-        job.reconciled |= state != null && same && table.isSynchronized();
+        // A job that is off is reconciled only by its declaration, which skips the ticks of that time.
+        job.reconciled |= state != null && same && !state.control().off() && table.isSynchronized();
         if (state == null || same || !job.reconciled) {
             job.standby = null;
             joinGroup(job);
