@@ -127,7 +127,7 @@ class GettingStartedTests {
                 }
             }
         }
-        assertThat(properties).hasSize(4).noneMatch(property -> property.contains("cookie"));
+        assertThat(properties).hasSize(3).noneMatch(property -> property.contains("cookie"));
         return properties;
     }
 
