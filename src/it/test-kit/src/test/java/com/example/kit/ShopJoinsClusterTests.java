@@ -17,7 +17,12 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-@SpringBootTest(properties = {"barrel.p2p.cookie=" + TestCluster.COOKIE, "barrel.p2p.bind-address=127.0.0.1"})
+@SpringBootTest(
+        properties = {
+            "barrel.p2p.cookie=" + TestCluster.COOKIE,
+            "barrel.p2p.cluster-name=default",
+            "barrel.p2p.bind-address=127.0.0.1"
+        })
 @DirtiesContext
 class ShopJoinsClusterTests {
 
