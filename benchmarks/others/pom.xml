@@ -33,6 +33,7 @@
         <bench.delays>0,0.5,1</bench.delays>
         <bench.kills>4</bench.kills>
         <bench.rest>5</bench.rest>
+        <bench.sparse>100</bench.sparse>
         <bench.fresh>5</bench.fresh>
         <bench.from>1</bench.from>
         <bench.idle>5</bench.idle>
@@ -141,6 +142,7 @@
                                 <argument>-Dbench.delays=${bench.delays}</argument>
                                 <argument>-Dbench.kills=${bench.kills}</argument>
                                 <argument>-Dbench.rest=${bench.rest}</argument>
+                                <argument>-Dbench.sparse=${bench.sparse}</argument>
                                 <argument>-Dbench.fresh=${bench.fresh}</argument>
                                 <argument>-Dbench.from=${bench.from}</argument>
                                 <argument>-Dbench.idle=${bench.idle}</argument>
