@@ -40,8 +40,7 @@ public final class ManyNodes {
                 (variant, children, network, results) -> {
                     RunningCluster cluster = new RunningCluster(variant, children, MEMBERS);
                     Results.Column table = results.in(MEMBERS + " members");
-                    long begun = System.nanoTime();
-                    table.add(new Figure("Started, until each knows all", "s"), Results.seconds(begun, cluster.form()));
+                    cluster.form();
                     Latencies latencies = new Latencies(cluster, network, settings.time(), table);
                     for (Row row : rows) {
                         network.set(Delay.NONE);

@@ -100,10 +100,9 @@ final class Results {
     }
 
     /**
-     * Writes what there is so far: the notes, Markdown tables with the median, the least and the greatest value, and
-     * beside them a {@link Chart} of the median latencies and the rates.
+     * Writes what there is so far: the notes, and Markdown tables with the median, the least and the greatest value.
      *
-     * @param output file of the tables; the chart's ends in {@code .svg}
+     * @param output file of the tables
      * @param heading stands above the tables
      */
     void write(Path output, String heading) throws IOException {
@@ -114,13 +113,6 @@ final class Results {
                 .forEach((name, table) -> text.append(markdown(name, table)));
         Files.createDirectories(output.toAbsolutePath().getParent());
         Files.writeString(output, text);
-
-        Map<Figure, Map<String, List<Double>>> drawn = rows(values);
-        drawn.keySet()
-                .removeIf(figure ->
-                        !figure.what().contains("p50") && !figure.unit().endsWith("/s"));
-        String chart = output.getFileName().toString().replaceFirst("(\\.md)?$", ".svg");
-        Files.writeString(output.resolveSibling(chart), Chart.of(drawn));
     }
 
     private Map<Figure, Map<String, List<Double>>> rows(List<Value> table) {

@@ -26,13 +26,13 @@ final class RunningCluster {
         this.contacts = IntStream.range(0, size).mapToObj(Network::address).toList();
     }
 
-    /** Starts one member and then all others at once, so none founds its own cluster. Returns when each knew all. */
-    long form() throws IOException {
+    /** Starts the members one by one: JGroups members that start together on busy cores found clusters of their own. */
+    void form() throws IOException {
         start(0, contacts.subList(0, 1)).ask("members 1");
         for (int number = 1; number < contacts.size(); number++) {
             start(number);
+            awaitAll();
         }
-        return awaitAll();
     }
 
     /** Starts a member, with the data that it had before, if any. */
@@ -58,9 +58,9 @@ final class RunningCluster {
                 Network.on(host, children.worker(variant, MemberRole.KIND, Place.arguments(address, known))));
     }
 
-    /** Waits until each knows and trusts all, and returns when that was. */
-    long awaitAll() {
-        return last(ask("members " + size()), 0);
+    /** Waits until each knows and trusts all. */
+    void awaitAll() {
+        ask("members " + size());
     }
 
     /** Gives up a member, whose process still runs. */
