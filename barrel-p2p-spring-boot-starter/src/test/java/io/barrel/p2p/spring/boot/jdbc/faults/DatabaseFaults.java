@@ -24,8 +24,8 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Puts three processes of {@link Shop} and their PostgreSQL through {@link Faults} and {@link Operations}, and prints
- * the first table of benchmarks/evidence/database.md. {@code -Dfaults.minutes} sets the duration. A measurement of half
- * an hour, of which the build runs only {@link DatabaseOperationsIT}.
+ * the counts (benchmarks/evidence/database.md). {@code -Dfaults.minutes} sets the duration. A measurement of half an
+ * hour, of which the build runs only {@link DatabaseOperationsIT}.
  */
 @EnabledOnOs(OS.LINUX)
 class DatabaseFaults {
