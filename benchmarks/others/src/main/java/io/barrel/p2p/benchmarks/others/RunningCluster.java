@@ -26,7 +26,7 @@ final class RunningCluster {
         this.contacts = IntStream.range(0, size).mapToObj(Network::address).toList();
     }
 
-    /** Starts the members one by one: JGroups members that start together on busy cores found clusters of their own. */
+    /** Starts the members one by one: JGroups members that start together on busy cores may not form one cluster. */
     void form() throws IOException {
         start(0, contacts.subList(0, 1)).ask("members 1");
         for (int number = 1; number < contacts.size(); number++) {
