@@ -100,7 +100,8 @@ class RedeploymentIT {
                 undeploy(tomcat);
             }
         }
-        assertThat(tomcat.deploy()).isEqualTo("started");
+        // The peer stopped last, so the node would wait for it.
+        assertThat(tomcat.deploy("barrel.p2p.force-start=true")).isEqualTo("started");
         assertThat(tomcat.get("/shop/visits/ada")).isEqualTo("ada");
         undeploy(tomcat);
     }
