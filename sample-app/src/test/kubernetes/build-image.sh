@@ -12,12 +12,18 @@ echo "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp app/app.jar:postgres
     io.barrel.p2p.sample.SampleApplication --server.port=0
 echo "-XX:SharedArchiveFile=classes.jsa io.barrel.p2p.sample.SampleApplication" >> options
 
-# The same application on the jars of the last release.
+# The same application on the jars of the last release, without its classes that need a type of the coming one.
 mkdir previous
 cp -r app postgresql.jar options previous
 zcat "$released"/core.jar.gz > previous/app/lib/barrel-p2p-core-*.jar
 zcat "$released"/netty-quic.jar.gz > previous/app/lib/barrel-p2p-netty-quic-*.jar
 zcat "$released"/starter.jar.gz > previous/app/lib/barrel-p2p-spring-boot-starter-*.jar
+mkdir classes
+(cd classes && "$JAVA_HOME/bin/jar" xf ../app/app.jar)
+"$JAVA_HOME/bin/jdeps" --multi-release base --missing-deps -cp "$(printf %s: previous/app/lib/barrel-p2p-*.jar)" classes |
+    awk '$1 ~ /^io\.barrel\.p2p\.sample/ && $3 ~ /^io\.barrel\./ { gsub(/\./, "/", $1); print "classes/" $1 ".class" }' | xargs rm -f
+"$JAVA_HOME/bin/jar" cfm previous/app/app.jar classes/META-INF/MANIFEST.MF -C classes .
+rm -r classes
 
 # These files answer the probes of a pod without the starter.
 mkdir -p plain/actuator/health
