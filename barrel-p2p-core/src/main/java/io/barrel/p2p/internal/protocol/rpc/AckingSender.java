@@ -100,7 +100,8 @@ final class AckingSender {
 
     private void flushAcks(Set<Conversation> conversations) {
         for (Conversation conversation : List.copyOf(conversations)) {
-            if (linked.test(conversation.peer) && conversation.receiveWindow.isAckPending()) {
+            // A restarted peer uses its epochs again, and would take the acknowledgement for that of its new messages.
+            if (!conversation.closed && linked.test(conversation.peer) && conversation.receiveWindow.isAckPending()) {
                 acknowledge(conversation);
             }
         }

@@ -77,7 +77,7 @@ class ExchangePropertyTests {
     }
 
     /** The same with nodes that cannot be reached for a while, and short deadlines: no call hangs, none ends twice. */
-    @Property(tries = 200)
+    @Property(tries = 200, regressions = 6384046400967900805L)
     @Tag("long")
     void everyCallEndsOnce(Inputs inputs) {
         long seed = inputs.nextLong();

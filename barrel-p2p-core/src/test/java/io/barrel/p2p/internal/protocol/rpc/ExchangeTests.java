@@ -419,6 +419,46 @@ class ExchangeTests {
     }
 
     @Test
+    void lateHandlerDoesNotAcknowledgeALostMessageOfARestartedNode() {
+        Node restarted = restartWhileHandling(1);
+        OutboundCall call = restarted.send(b, "echo", "new");
+        net.lose(restarted, b);
+        b.work();
+        net.run(100);
+        assertThat(restarted.outcome(call)).isEqualTo("under way");
+
+        net.replace(restarted, b);
+        net.run(100);
+        assertThat(restarted.outcome(call)).isEqualTo("ok ");
+        assertThat(b.handled).endsWith("a echo new");
+    }
+
+    @Test
+    void lateHandlerDoesNotFailTheCallsOfARestartedNode() {
+        Node restarted = restartWhileHandling(3);
+        OutboundCall call = restarted.request(b, "echo", "new");
+        b.work();
+        net.run(100);
+        OutboundCall next = restarted.request(b, "echo", "next");
+        net.run(100);
+        assertThat(List.of(restarted.outcome(call), restarted.outcome(next))).containsExactly("ok new", "ok next");
+        assertThat(restarted.outputs(ExchangeOutput.Violated.class)).isEmpty();
+    }
+
+    /** Node a restarts, and so uses its epochs again, while a handler of b still has its former messages. */
+    private Node restartWhileHandling(int messages) {
+        b.slow.add("echo");
+        numbered("old", messages).forEach(text -> a.send(b, "echo", text));
+        net.run(100);
+        b.slow.clear();
+        net.unlink(a, b);
+        Node restarted = net.add("a");
+        restarted.incarnation = 2;
+        net.link(restarted, b);
+        return restarted;
+    }
+
+    @Test
     void stopFailsPendingCalls() {
         b.slow.add("echo");
         OutboundCall call = a.request(b, "echo", "x");
