@@ -44,7 +44,7 @@ class RandomScenarioTests {
     private static final int STORE_SEEDS = 12;
 
     /** Incarnations, services and edges of nodes whose clocks were corrected, each of which once stayed behind. */
-    private static final long[] CLOCK_REGRESSIONS = {85, 1384, 2044, 2650, 3149};
+    private static final long[] CLOCK_REGRESSIONS = {52, 85, 1384, 2044, 2650, 3149};
 
     /** Farewells that were announced and never fetched; a node that forgot what it offered before it had joined. */
     private static final long[] WHOLE_REGRESSIONS = {271, 441, 646, 2304};

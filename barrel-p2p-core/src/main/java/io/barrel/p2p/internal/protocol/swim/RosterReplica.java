@@ -307,6 +307,11 @@ public final class RosterReplica {
         return linked != null && held != null && store.isFormer(linked, held.incarnation());
     }
 
+    private boolean isLinkedToFormer(MemberEntry member) {
+        Long linked = linkIncarnations.get(member.node());
+        return linked != null && store.isFormer(linked, member.incarnation());
+    }
+
     /** An earlier incarnation counts only for a dead member, because any answer speaks against a suspicion. */
     private boolean isLinkedToOtherIncarnation(MemberEntry member) {
         Long linked = linkIncarnations.get(member.node());
@@ -331,7 +336,10 @@ public final class RosterReplica {
         if (probe == null || !local.isJoined() || member == null || member.incarnation() != probe.incarnation()) {
             return;
         }
-        if (reached || context.links().isLinked(node)) {
+        if (reached && !partOfWave && probe.reason() == SuspicionReason.PROBE_FAILED && isLinkedToFormer(member)) {
+            // The member's clock was set back. It refutes this, unless it has left meanwhile.
+            suspicionProtocol.accuse(node, probe.reason(), false, now);
+        } else if (reached || context.links().isLinked(node)) {
             // A restarted member is shown alive by its new entry, not by that of its former incarnation.
             if (!isLinkedToOtherIncarnation(member)) {
                 suspicionProtocol.onReached(node, now);

@@ -106,6 +106,19 @@ class ProberTests {
     }
 
     @Test
+    void onlyAnAnswerOfAnEarlierIncarnationFailsAProbe() {
+        handle(RosterReplica::start);
+        deliver(alive("x"));
+        for (long answer : new long[] {INCARNATION + 1, INCARNATION, INCARNATION - 1}) {
+            assertThat(roster.view().count(MemberStatus.SUSPECT)).isZero();
+            elapse();
+            handle(replica -> replica.onLinked(node("x"), answer));
+            handle(replica -> replica.onProbeEnded(node("x"), true));
+        }
+        assertThat(roster.view().count(MemberStatus.SUSPECT)).isOne();
+    }
+
+    @Test
     void everyMemberIsProbedSoonerOrLater() {
         handle(RosterReplica::start);
         for (int i = 0; i < 100; i++) {
