@@ -48,6 +48,7 @@ final class KeyedScenario {
     private static final int KEYS = 12;
     private static final int CALLERS = 4;
     private static final long STEP_MILLIS = 50;
+    private static final long LONG_HOLD_MILLIS = 9_000;
 
     /** A holder on the side without the lease may learn of its loss so long after the next grant. */
     private static final long LEARN_MILLIS = 2_000;
@@ -92,6 +93,8 @@ final class KeyedScenario {
             }
             run(45_000);
             isCalm = true;
+            // Until the long holds end, all callers may be waiting for them.
+            run(LONG_HOLD_MILLIS);
             int before = grants;
             run(5_000);
             check(grants > before, "no lock is granted in the end");
@@ -266,7 +269,7 @@ final class KeyedScenario {
                 }
             }
         }
-        long millis = random.nextInt(40) == 0 && !isCalm ? 9_000 : random.nextInt(400);
+        long millis = random.nextInt(40) == 0 && !isCalm ? LONG_HOLD_MILLIS : random.nextInt(400);
         holders.add(new Holder(waiter.node(), lock, nodes.now() + millis));
     }
 

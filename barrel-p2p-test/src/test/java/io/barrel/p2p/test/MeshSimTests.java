@@ -10,6 +10,7 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.testsupport.Seeds;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,6 +27,9 @@ class MeshSimTests implements SimProtocols.Listener {
 
     private static final HyParViewConfig MESH =
             HyParViewConfig.builder().activeSize(24).build();
+
+    /** An announcement may wait until the origin's closed port is noticed, and a graft follows 500 ms later. */
+    private static final Duration ONE_GRAFT = ofSeconds(1);
 
     private record Delivery(int node, int hops) {}
 
@@ -184,7 +188,7 @@ class MeshSimTests implements SimProtocols.Listener {
 
         List<Delivery> received = publish(cluster, 0);
 
-        assertReachedOnce(received, cluster.settle(ofMillis(850)).up());
+        assertReachedOnce(received, cluster.settle(ONE_GRAFT).up());
         assertReachedOnce(received, cluster.settle(ofSeconds(5)).up());
     }
 
@@ -198,7 +202,7 @@ class MeshSimTests implements SimProtocols.Listener {
         cluster.settle(ofMillis(10)).crash(node(0));
 
         assertThat(received).extracting(Delivery::node).contains(1).doesNotContain(2);
-        assertReachedOnce(received, cluster.settle(ofMillis(850)).up());
+        assertReachedOnce(received, cluster.settle(ONE_GRAFT).up());
     }
 
     @ParameterizedTest
@@ -215,7 +219,7 @@ class MeshSimTests implements SimProtocols.Listener {
         cluster.settle(ofMillis(10)).crash(node(0));
 
         assertThat(caches.outdated()).isNotEmpty();
-        cluster.settle(ofMillis(850));
+        cluster.settle(ONE_GRAFT);
         assertThat(caches.outdated()).isEmpty();
         assertThat(cluster.up())
                 .allMatch(index -> SimMaps.map(cluster, index, "prices").size() == 1);

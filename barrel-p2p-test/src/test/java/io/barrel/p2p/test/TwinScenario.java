@@ -93,8 +93,10 @@ final class TwinScenario implements AutoCloseable {
         return original;
     }
 
-    void killMembers() {
+    /** Returns how many it has killed. */
+    int killMembers() {
         members.forEach(Instance::kill);
+        return members.size();
     }
 
     /** Lets a random number of seconds pass, in each of which every running twin tries a write. */

@@ -109,7 +109,7 @@ class TwinTests {
 
     @Test
     void loserGoesOnAloneWhenNoMemberAnswers() {
-        play(1, cluster -> {
+        play(2, cluster -> {
             Instance disk = cluster.original();
             Instance earlier = disk.copy(cluster.newAddress()).start();
             cluster.run(5, 5);
@@ -117,11 +117,15 @@ class TwinTests {
             cluster.run(10, 10);
             cluster.check(later, earlier);
 
-            cluster.killMembers();
+            int killed = cluster.killMembers();
             later.kill();
-            cluster.run(90, 90);
+            cluster.run(120, 120);
+            earlier.record.clear();
+            cluster.run(5, 5);
 
-            assertThat(earlier.record).contains("write", "tick");
+            assertThat(earlier.record).contains("write");
+            // A node that has lost several members without a link to them is isolated, and takes no work.
+            assertThat(earlier.record.contains("tick")).isEqualTo(killed == 1);
         });
     }
 
