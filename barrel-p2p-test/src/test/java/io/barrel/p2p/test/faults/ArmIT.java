@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.StartConfig;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.security.AuthConfig;
@@ -75,6 +76,8 @@ class ArmIT {
                 .bindAddress("127.0.0.1")
                 .dataDir(directory.resolve(name))
                 .contactNodes(contacts)
+                // The node that restarts alone would wait for the other, which stops last.
+                .with(StartConfig.builder().forceStart(contacts.isEmpty()).build())
                 // Under emulation, loading classes can keep a node silent for seconds.
                 .link(LinkConfig.builder().idleTimeout(AWAIT_TIMEOUT).build())
                 .auth(AuthConfig.builder()
