@@ -108,6 +108,7 @@ class ArmIT {
                 if (!contacts.isEmpty()) {
                     map.put("arm", architecture).toCompletableFuture().join();
                 }
+                assertThat(node.synchronization().whenSynchronized()).succeedsWithin(LONG_AWAIT_TIMEOUT);
                 await().atMost(LONG_AWAIT_TIMEOUT).until(() -> map.size() == 2);
                 System.out.println("entries: " + new TreeMap<>(map.snapshot()));
             }
