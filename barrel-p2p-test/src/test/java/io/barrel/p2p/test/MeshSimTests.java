@@ -188,7 +188,7 @@ class MeshSimTests implements SimProtocols.Listener {
 
         List<Delivery> received = publish(cluster, 0);
 
-        assertReachedOnce(received, cluster.settle(ONE_GRAFT).up());
+        assertReachedOnce(received, cluster.settle(ofMillis(850)).up());
         assertReachedOnce(received, cluster.settle(ofSeconds(5)).up());
     }
 
