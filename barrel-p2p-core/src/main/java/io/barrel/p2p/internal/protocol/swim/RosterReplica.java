@@ -302,9 +302,10 @@ public final class RosterReplica {
 
     /** Whether the lost link was to an earlier incarnation of the peer. */
     private boolean isFormerIncarnation(NodeId peer) {
-        Long linked = linkIncarnations.remove(peer);
         MemberEntry held = member(peer);
-        return linked != null && held != null && store.isFormer(linked, held.incarnation());
+        boolean former = held != null && isLinkedToFormer(held);
+        linkIncarnations.remove(peer);
+        return former;
     }
 
     private boolean isLinkedToFormer(MemberEntry member) {
