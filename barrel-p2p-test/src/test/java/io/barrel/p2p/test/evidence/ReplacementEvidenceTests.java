@@ -68,12 +68,12 @@ class ReplacementEvidenceTests {
     }
 
     @Test
-    void costLevelsOffWithAThousandReplacementsInADay() throws IOException {
+    void costStaysLowWithAThousandReplacementsInADay() throws IOException {
         measure("day", 100, Rollouts.ROUND);
     }
 
     @Test
-    void costLevelsOffWithTenReplacementsADayForAYear() throws IOException {
+    void costStaysLowWithTenReplacementsADayForAYear() throws IOException {
         measure("year", 365, Duration.ofDays(1));
     }
 
@@ -96,13 +96,22 @@ class ReplacementEvidenceTests {
         table.write(file(run));
         plot();
 
-        for (Column work : List.of(Column.ALLOCATED_MB, Column.SENT_KB, Column.REST_KB_PER_MINUTE)) {
-            double[] values = work.read(run);
-            assertThat(mean(values, 0.9, 1) / values[1]).as(work.title).isLessThanOrEqualTo(1.2);
+        for (Column traffic : List.of(Column.SENT_KB, Column.REST_KB_PER_MINUTE)) {
+            assertThat(growth(traffic.read(run))).as(traffic.title).isLessThanOrEqualTo(1.2);
         }
+        // Each of the first 1,000 pins rewrites their index.
+        assertThat(growth(Column.ALLOCATED_MB.read(run))).as("allocation").isLessThanOrEqualTo(1.3);
         assertThat(lateGrowth(Column.HEAP_MB.read(run))).as("heap").isLessThanOrEqualTo(1.01);
-        // The pins of crashed pods stay for a day.
-        assertThat(lateGrowth(Column.DISK_KB.read(run))).as("disk").isLessThanOrEqualTo(1.1);
+        // Pins never expire.
+        double[] disk = Column.DISK_KB.read(run);
+        assertThat((disk[rounds - 1] - disk[0]) / ((rounds - 1) * Rollouts.PODS))
+                .as("kB of disk for each pod")
+                .isLessThanOrEqualTo(0.2);
+    }
+
+    /** The last tenth of a run against its second round. */
+    private static double growth(double[] values) {
+        return mean(values, 0.9, 1) / values[1];
     }
 
     /** The last quarter of a run against the third. */
