@@ -638,6 +638,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 view.hasServedCopy |= !peer.provisional();
                 history.inherit(peer);
                 becomeSynchronized();
+            } else if (reconciler != null && isSynchronized() && history.lineage() == 0 && !peer.full()) {
+                // This copy has abandoned its lineage. Its next checkpoint would begin a foreign one.
+                history.inherit(peer);
             }
         }
         if (session.handsOver) {
