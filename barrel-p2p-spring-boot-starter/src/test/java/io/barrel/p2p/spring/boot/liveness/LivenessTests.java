@@ -101,9 +101,16 @@ class LivenessTests {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {6, 11, 116, 134, 142, 169, 606, 925, 1207, 3178, 4309, 4856, 5126, 5636})
+    @ValueSource(longs = {6, 11, 116, 134, 142, 169, 241, 606, 925, 1152, 1207, 3178, 4309, 4856, 5126, 5636})
     void seedThatOnceFailedPasses(long seed) {
         assertThat(Seed.play(seed, Situation.ORDINARY, line -> {}).failure()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {46, 69, 76})
+    void nodeThatStartsAfterTheFirstCheckpointSetsNothingAside(long seed) {
+        assertThat(Seed.play(seed, Situation.DATABASE_ADDED, line -> {}).failure())
+                .isNull();
     }
 
     @Test

@@ -165,7 +165,7 @@ final class Operator {
         kubelet.delete(victim);
         // A StatefulSet replaces the pod only if it is deleted by force. Its address stays listed all the same.
         victim.orphaned = true;
-        return recover(onlyCopy ? Instance.EMPTY_WAIT : Duration.ZERO);
+        return recover(onlyCopy && setup.database() ? Instance.EMPTY_WAIT : Duration.ZERO);
     }
 
     private Duration failedRollout(Defect defect) {
@@ -352,10 +352,17 @@ final class Operator {
     }
 
     private Duration recover(Duration wait) {
-        Duration took =
-                cluster.awaitRecovery(PER_REPLICA.multipliedBy(setup.replicas()).plus(wait));
+        Duration limit = PER_REPLICA.multipliedBy(setup.replicas()).plus(wait);
+        Duration took = cluster.awaitRecovery(waitsForDeadMachine() ? limit.plus(Instance.EMPTY_WAIT) : limit);
         cluster.onReady = instance -> {};
         return took;
+    }
+
+    /** Without a member in service, nodes wait for a silent seed node, which may have newer data. */
+    private boolean waitsForDeadMachine() {
+        return !setup.isDurable()
+                && kubelet.pods.stream().anyMatch(pod -> pod.diedAt != Pod.NEVER)
+                && kubelet.running().stream().noneMatch(Instance::hasBeenSynchronized);
     }
 
     private <T> T any(List<T> choices) {
