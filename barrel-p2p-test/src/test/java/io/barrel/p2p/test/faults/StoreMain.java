@@ -110,7 +110,8 @@ final class StoreMain {
             String name = "writer-" + i + "-";
             Thread thread = new Thread(() -> {
                 for (int n = 0; System.nanoTime() < end; n++) {
-                    map.put(name + n, VALUE).toCompletableFuture().join();
+                    // The keys repeat, or a fast disk would fill the map.
+                    map.put(name + n % 1_000, VALUE).toCompletableFuture().join();
                     stored.incrementAndGet();
                 }
             });
