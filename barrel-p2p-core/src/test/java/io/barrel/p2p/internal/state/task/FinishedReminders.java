@@ -15,6 +15,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncMessages;
 import io.barrel.p2p.internal.protocol.replica.SyncPorts;
@@ -66,6 +68,7 @@ class FinishedReminders {
         final NodeId name;
         final ScheduleReplica replica;
         final Map<ReplicaTimer, Long> timers = new HashMap<>();
+        long wakeAt = Long.MAX_VALUE;
 
         Node(String id) {
             name = NodeId.of(id);
@@ -124,6 +127,8 @@ class FinishedReminders {
                 timers.put(schedule.timer(ReplicaTimer.class), now + schedule.delayMillis());
             } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
+            } else if (output instanceof StateOutput.ScheduleWakeUp wakeUp) {
+                wakeAt = now + wakeUp.delayMillis();
             } else if (output instanceof RecordingEffects.Send send) {
                 compared += SyncMessages.entryCount(
                         send.message(ReplicaEnvelope.class).message());
@@ -137,11 +142,15 @@ class FinishedReminders {
             }
         }
 
-        /** Fires the timers that are due, and at once those that continue a sweep. */
+        /** Fires the timers and wake-ups that are due, and at once those that continue a sweep or a review. */
         void tick() {
             for (ReplicaTimer due = next(); due != null; due = next()) {
                 timers.remove(due);
                 replica.handle(new ReplicaInput.TimerFired(due), now);
+            }
+            while (wakeAt <= now + 10) {
+                wakeAt = Long.MAX_VALUE;
+                replica.handle(new StateInput.WakeUp(), now);
             }
         }
 
@@ -209,7 +218,9 @@ class FinishedReminders {
                 horizon = Math.min(horizon, EPOCH + now - view.horizon());
             }
             String back = view.horizon() == 0 ? "none" : String.valueOf(horizon / 60_000);
-            System.out.println(hour + ", " + maxTombstones + ", " + back + ", " + compared + ", " + (heap() >> 20));
+            long heap = heap();
+            System.out.println(hour + ", " + maxTombstones + ", " + back + ", " + compared + ", " + (heap >> 20));
+            assertThat(heap).isLessThan(HEAP);
             assertThat(maxTombstones).isLessThanOrEqualTo(SyncPorts.MAX_TOMBSTONES + 2 * EACH_SECOND);
             assertThat(view.memory().used()).isZero();
         }
