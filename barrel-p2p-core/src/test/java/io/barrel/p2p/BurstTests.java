@@ -92,7 +92,8 @@ class BurstTests extends LocalNodesTest {
         Queue<Integer> received = listen(nodes.get(1));
         publish(nodes.get(0));
         nodes.get(0).p2p.leave().toCompletableFuture().join();
-        nodes.get(0).close();
+        // A stop waits only briefly for confirmations, and rightly warns if they are late.
+        nodes.remove(0).close();
         awaitEachOnce(received);
     }
 
