@@ -52,17 +52,17 @@ class OnlineListTests {
     void lateSubscriberAndSecondTabGetTheListAndItsChanges() throws Exception {
         try (NodeApplication first = start("first", "");
                 NodeApplication second = start("second", first.contact());
-                Tab late = new Tab(first, "ada")) {
+                Tab late = Tab.connect(first, "ada")) {
             awaitAnnounced(first, "ada");
             awaitAnnounced(second, "ada");
             late.send(SUBSCRIBE, "");
             assertThat(late.next()).isEqualTo("[\"ada\"]");
 
-            try (Tab secondTab = new Tab(second, "ada")) {
+            try (Tab secondTab = Tab.connect(second, "ada")) {
                 secondTab.send(SUBSCRIBE, "");
                 assertThat(secondTab.next()).isEqualTo("[\"ada\"]");
 
-                Tab ben = new Tab(second, "ben");
+                Tab ben = Tab.connect(second, "ben");
                 assertThat(List.of(late.next(), secondTab.next())).containsOnly("[\"ada\",\"ben\"]");
                 ben.close();
                 assertThat(List.of(late.next(), secondTab.next())).containsOnly("[\"ada\"]");

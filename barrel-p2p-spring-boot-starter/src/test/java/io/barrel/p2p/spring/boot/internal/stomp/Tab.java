@@ -50,9 +50,15 @@ final class Tab extends TextWebSocketHandler implements AutoCloseable {
                 .join();
     }
 
-    static Tab open(NodeApplication application, String user) {
+    /** Waits for CONNECTED, which the answer to a later frame could overtake. */
+    static Tab connect(NodeApplication application, String user) {
         Tab tab = new Tab(application, user);
         await().atMost(LONG_AWAIT_TIMEOUT).until(tab.connected::isDone);
+        return tab;
+    }
+
+    static Tab open(NodeApplication application, String user) {
+        Tab tab = connect(application, user);
         String id = UUID.randomUUID().toString();
         tab.send("SUBSCRIBE\nid:topics\ndestination:/topic/**", "");
         tab.send("SUBSCRIBE\nid:clock\ndestination:/private/queue/clock", "");
