@@ -93,6 +93,7 @@ class BurstTests extends LocalNodesTest {
         publish(nodes.get(0));
         nodes.get(0).p2p.leave().toCompletableFuture().join();
         // A stop waits only briefly for confirmations, and rightly warns if they are late.
+        // So BroadcastShutdownTests checks its problems, in virtual time.
         nodes.remove(0).close();
         awaitEachOnce(received);
     }

@@ -105,24 +105,19 @@ final class StoreMain {
         node.metrics().bindTo(meters);
         AtomicLong stored = new AtomicLong();
         long end = System.nanoTime() + RACE;
-        List<Thread> threads = new ArrayList<>();
+        List<CompletableFuture<Void>> running = new ArrayList<>();
         for (int i = 0; i < writers; i++) {
             String name = "writer-" + i + "-";
-            Thread thread = new Thread(() -> {
+            Runnable writer = () -> {
                 for (int n = 0; System.nanoTime() < end; n++) {
                     // The keys repeat, or a fast disk would fill the map.
                     map.put(name + n % 1_000, VALUE).toCompletableFuture().join();
                     stored.incrementAndGet();
                 }
-            });
-            threads.add(thread);
-            thread.start();
+            };
+            running.add(CompletableFuture.runAsync(writer, task -> new Thread(task).start()));
         }
-        for (Thread thread : threads) {
-            while (thread.isAlive()) {
-                LockSupport.parkNanos(SECOND / 100);
-            }
-        }
+        running.forEach(CompletableFuture::join);
         long seconds = RACE / SECOND;
         long transactions = meters.get("barrel.p2p.store.write").timer().count();
         System.out.println(MEASURED + stored.get() / seconds + " " + transactions / seconds + " " + forced / seconds);
