@@ -4,6 +4,8 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.store.StoreException;
+import io.barrel.p2p.store.SyncState;
+import io.barrel.p2p.store.Synchronization;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -14,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <pre>
  * write a 8                     writing               (8 threads write a.0-0, a.0-1, a.1-0 …, awaiting each write)
+ * synchronized                  synchronized true
  * missing a.0=17,a.1=16         missing 0             (how many of a.0-0 to a.0-17 and a.1-0 to a.1-16 have no value)
  * event 1767225600000 stored n1@faults a.0-17
  * event 1767225600000 failed n1@faults disk_full      (the thread tries the same key again)
@@ -22,14 +25,17 @@ import java.util.concurrent.locks.LockSupport;
 final class NodeMapCommands {
 
     private static final String WRITE = "write ";
+    private static final String SYNCHRONIZED = "synchronized";
     private static final String MISSING = "missing ";
     private static final long PAUSE_NANOS = 100_000_000;
 
     private final ReplicatedMap<String, String> map;
+    private final Synchronization synchronization;
     private final NodeId self;
 
     NodeMapCommands(BarrelP2p node, NodeId self) {
         this.map = node.maps().map("faults", MapFormat.TEXT, MapFormat.TEXT);
+        this.synchronization = node.synchronization();
         this.self = self;
     }
 
@@ -44,6 +50,9 @@ final class NodeMapCommands {
                 writer.start();
             }
             return Optional.of("writing");
+        }
+        if (line.equals(SYNCHRONIZED)) {
+            return Optional.of(SYNCHRONIZED + " " + (synchronization.status().state() == SyncState.SYNCHRONIZED));
         }
         return line.startsWith(MISSING)
                 ? Optional.of(MISSING + missing(line.substring(MISSING.length())))

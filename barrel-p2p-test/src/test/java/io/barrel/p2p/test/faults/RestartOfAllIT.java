@@ -83,7 +83,6 @@ class RestartOfAllIT {
                 cluster.kill(ALL);
                 stored.add(killed);
                 cluster.startAll();
-                // Each has at once what it has stored itself, and soon what the others have.
                 await().atMost(LONG_AWAIT_TIMEOUT)
                         .untilAsserted(() -> assertThat(cluster.running())
                                 .allSatisfy(node ->

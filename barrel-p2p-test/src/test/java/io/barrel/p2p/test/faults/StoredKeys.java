@@ -1,5 +1,8 @@
 package io.barrel.p2p.test.faults;
 
+import static io.barrel.testsupport.Timeouts.LONG_AWAIT_TIMEOUT;
+import static org.awaitility.Awaitility.await;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,8 +32,9 @@ final class StoredKeys {
         return last.values().stream().mapToInt(index -> index + 1).sum();
     }
 
-    /** How many of them a node lacks. */
+    /** How many of them a node lacks once it is synchronized. An earlier read would fail after 10 s. */
     int missingAt(NodeProcess node) {
+        await().atMost(LONG_AWAIT_TIMEOUT).until(() -> Boolean.valueOf(node.request("synchronized", "synchronized ")));
         String keys = last.entrySet().stream()
                 .map(name -> name.getKey() + "=" + name.getValue())
                 .collect(Collectors.joining(","));
