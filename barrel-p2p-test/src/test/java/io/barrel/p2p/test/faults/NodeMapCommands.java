@@ -4,7 +4,6 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.store.StoreException;
-import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.Synchronization;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;
@@ -52,7 +51,7 @@ final class NodeMapCommands {
             return Optional.of("writing");
         }
         if (line.equals(SYNCHRONIZED)) {
-            return Optional.of(SYNCHRONIZED + " " + (synchronization.status().state() == SyncState.SYNCHRONIZED));
+            return Optional.of(SYNCHRONIZED + " " + synchronization.status().isSynchronized());
         }
         return line.startsWith(MISSING)
                 ? Optional.of(MISSING + missing(line.substring(MISSING.length())))
